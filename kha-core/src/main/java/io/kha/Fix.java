@@ -2,8 +2,8 @@ package io.kha;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import io.kha.internal.util.Shown;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +51,9 @@ public record Fix(String text, @OptionalKey List<String> lines, List<Action> act
     Fix about(List<String> hosts) {
         var work = Action.of(Action.MANUAL, "manual", hosts, Map.of());
         var all = new ArrayList<>(actions);
-return all.set(0, work).equals(of(text, List.of()).actions.getFirst()) ? of(text, all).withLines(lines()) : this;
+        return all.set(0, work).equals(of(text, List.of()).actions.getFirst())
+                ? of(text, all).withLines(lines())
+                : this;
     }
 
     Fix redacted(UnaryOperator<String> mask) {

@@ -1,7 +1,7 @@
 package io.kha;
 
 import io.kha.internal.document.Reports;
-import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Finding;
 import io.kha.internal.util.Diagnostics;
 import java.util.List;
 
@@ -21,7 +21,7 @@ final class MissingApi {
 
     static Report addTo(Report report, Cluster cluster) {
         var error = Diagnostic.finding(Diagnostic.Severity.ERROR, "api/module", "", WHAT, REMEDY);
-        return Reports.plus(report, List.of(), List.of(new Symptom(error)), cluster);
+        return Reports.plus(report, List.of(), List.of(new Finding(error)), cluster);
     }
 
     static KhaException exception() {

@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.Estimate;
 import io.kha.internal.document.HighlightsText;
@@ -10,6 +9,7 @@ import io.kha.internal.document.PlanParts;
 import io.kha.internal.document.SavedProblem;
 import io.kha.internal.document.StepsText;
 import io.kha.internal.document.WorkText;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;

@@ -1,9 +1,9 @@
 package io.kha;
 
-import io.kha.internal.remedy.Remedies;
 import io.kha.internal.checks.Validation;
 import io.kha.internal.definition.Sources;
 import io.kha.internal.model.Draft;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -109,7 +109,11 @@ final class Resolution {
         for (var host : named(cluster)) {
             var address = addresses.getOrDefault(host.address(), "");
             if (Ip.address(address).isEmpty() && !address.equals(host.address())) {
-                throw Remedies.either("use the cluster that it was made for", Remedy.PLAN.as("plan again")).exception(ErrorCode.OTHER_DEFINITION, Wording.JAVA, "the plan has no address for " + host.address());
+                throw Remedies.either("use the cluster that it was made for", Remedy.PLAN.as("plan again"))
+                        .exception(
+                                ErrorCode.OTHER_DEFINITION,
+                                Wording.JAVA,
+                                "the plan has no address for " + host.address());
             }
         }
         return with(cluster, addresses);

@@ -11,7 +11,7 @@ import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.document.Reports;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Finding;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.JsonTrees;
 import io.kha.transport.TransportException;
@@ -107,8 +107,8 @@ class FixTest {
     @Test
     void aDeserializedReportKeepsItsCodes() throws Exception {
         var finding = Diagnostic.finding(Diagnostic.Severity.ERROR, "host/answers", "w1", "no route", "look");
-        var symptoms = List.of(new Symptom(finding).coded(ErrorCode.HOST_UNREACHABLE));
-        var report = Reports.of(List.of(), symptoms);
+        var findings = List.of(new Finding(finding.withCode(ErrorCode.HOST_UNREACHABLE)));
+        var report = Reports.of(List.of(), findings);
         assertEquals(ErrorCode.HOST_UNREACHABLE, report.diagnostics().getFirst().code());
         assertTrue(Messages.of(report).contains("error[host-unreachable]: no route"));
 

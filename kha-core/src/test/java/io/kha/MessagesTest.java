@@ -8,9 +8,8 @@ import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Brief.Cause;
-import io.kha.internal.step.Brief.Rank;
-import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.util.Diagnostics;
 import java.util.List;
 import java.util.Map;
@@ -64,29 +63,31 @@ class MessagesTest {
 
     @Test
     void consequencesAreDetailsForPrograms_andLeftOutForPeople() {
-        var found = new Symptom(Diagnostic.finding(Diagnostic.Severity.ERROR, "host/answers", "w1", "no route", ""))
-                .adding("; ", "so a check failed")
-                .helped(Remedies.of("wait"), Wording.JAVA)
+        var found = new Finding(Diagnostic.finding(Diagnostic.Severity.ERROR, "host/answers", "w1", "no route", ""))
+                .explaining(1, "so a check failed")
+                .map(own -> Remedies.of("wait").to(own, Wording.JAVA))
                 .redacted(text -> text);
-        assertEquals("no route; so a check failed", found.finding().what());
-        assertEquals("no route", found.diagnostic().headline());
-        assertEquals(List.of("so a check failed"), found.diagnostic().details());
-        assertEquals("no route", found.brief().detail());
+        assertEquals("no route; so a check failed", found.listed().what());
+        assertEquals("no route", found.listed().headline());
+        assertEquals(List.of("so a check failed"), found.listed().details());
+        assertEquals("no route", found.shown().what());
     }
 
     @Test
     void aLongCauseLosesItsDetailsOrTheStartOfItsLog_butNoPartOfItsHeadline() {
         var headline = "the API is down because too few members of etcd take part in a quorum";
         var more = "failed to start: ".repeat(10) + "no runc";
-        var found = new Symptom(Diagnostic.finding(Diagnostic.Severity.ERROR, "etcd/healthy", "", "", "wait"))
-                .stating(Diagnostics.of(headline).withDetail(": ", more));
+        var found = new Finding(Diagnostic.finding(Diagnostic.Severity.ERROR, "etcd/healthy", "", "", "wait"))
+                .map(it -> it.withText(headline, List.of(more)));
         assertEquals(headline, cause(found));
         assertEquals(
                 headline + ": ... " + "failed to start: ".repeat(5) + "no runc",
-                cause(found.root(Rank.RUNTIME, new Cause(headline, more), "wait")));
+                cause(found.root(
+                        Rank.RUNTIME,
+                        Diagnostics.of(headline).withDetail(": ", more).withRemedies("wait", List.of()))));
     }
 
-    private static String cause(Symptom it) {
+    private static String cause(Finding it) {
         var causes = new RootCauses(List.of(it), List.of(Host.of("10.0.0.1")), List.of(), Map.of());
         return causes.summary().orElseThrow().cause();
     }
@@ -169,10 +170,10 @@ class MessagesTest {
 
     @Test
     void aFindingKeepsItsDetailsThroughMasking() {
-        var found = new Symptom(Diagnostic.finding(Diagnostic.Severity.ERROR, "etcd/healthy", "", "", ""))
-                .with(Remedies.NONE.error(ErrorCode.ETCD_QUORUM, Wording.JAVA, "", "no quorum", "a is off", "b says x"))
+        var found = new Finding(Remedies.NONE.error(
+                        ErrorCode.ETCD_QUORUM, Wording.JAVA, "", "no quorum", "a is off", "b says x"))
                 .redacted(text -> text.replace("x", "***"));
-        assertEquals(List.of("a is off", "b says ***"), found.diagnostic().details());
+        assertEquals(List.of("a is off", "b says ***"), found.listed().details());
     }
 
     @Test

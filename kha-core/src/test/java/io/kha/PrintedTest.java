@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.fixtures.Plans;
 import io.kha.internal.document.Reports;
-import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +56,6 @@ class PrintedTest {
         assertEquals("[host/swap on m1: swap is on]", PLAN.steps().toString());
         assertEquals(
                 "healthy: 1 check, 1 finding\n  WARNING dns: one pod: add a node",
-                Reports.of(List.of("dns"), List.of(new Symptom(finding))).toString());
+                Reports.of(List.of("dns"), List.of(new Finding(finding))).toString());
     }
 }

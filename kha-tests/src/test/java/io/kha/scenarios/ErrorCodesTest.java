@@ -28,8 +28,8 @@ import io.kha.RunFailedException;
 import io.kha.Secret;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Finding;
 import io.kha.internal.step.StepId;
-import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -368,7 +368,7 @@ class ErrorCodesTest extends WithSeededHosts {
                 .noneMatch(Set.of(ErrorCode.CUSTOM, ErrorCode.UNKNOWN)::contains));
         var checks = Stream.of(kha.verify(cluster), kha.checkHosts(cluster)).flatMap(it -> it.checks().stream());
         var without = checks.filter(id -> Set.of(ErrorCode.CUSTOM, ErrorCode.UNKNOWN)
-                        .contains(new Symptom(Diagnostic.finding(Diagnostic.Severity.ERROR, id, "", "", "")).code()))
+                        .contains(new Finding(Diagnostic.finding(Diagnostic.Severity.ERROR, id, "", "", "")).code()))
                 .toList();
         assertEquals(List.of(), without, "add these to codes.properties");
         assertEquals(ErrorCode.CUSTOM, ErrorCodes.ofStep("etcd/of-a-user"));

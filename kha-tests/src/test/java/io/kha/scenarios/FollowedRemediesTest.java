@@ -192,7 +192,18 @@ class FollowedRemediesTest {
             bare("set etcd.existing = " + EXISTING, "etcd: {existing: {endpoints: ['https://10.0.0.21:2379']}}").after(FollowedRemediesTest::startEtcd),
             bare("set etcd = {existing: " + EXISTING + "}", "etcd: {existing: " + EXISTING + "}").after(FollowedRemediesTest::startEtcd).running(CrossingCommand.APPLY).defining("etcd", "{stacked: true}"),
             bare("set network = {cilium: 1.20.0, podSubnet: 10.244.0.0/16}", "network: {podSubnet: 10.244.0.0/16, chart: {name: cilium, chart: 'oci://registry.example.org/cilium', version: 1.20.0}}"),
+            built("remove kubeadm.extraArgs.apiserver.secure-port", PLAN, "").defining("kubeadm.extraArgs.apiserver.secure-port", "'6444'"),
+            built("remove kubeadm.kubelet.cgroupDriver, remove kubeadm.extraArgs.kubelet.cgroup-driver", PLAN, "kubernetes: 1.30.5").defining("kubeadm.kubelet.cgroupDriver", "cgroupfs"),
             bare("set etcd.image", DOCKER).after(site -> site.fleet.host("m1").machine("aarch64")));
+    }
+
+    /** Refusals of steps whose edits have computed paths. {@code CorrectedMistakesTest} follows those of a definition's checks. */
+    private static List<Row> keyEdits() {
+        return List.of(
+            bare("remove kubeadm.kubectlUsers[0]", "kubeadm: {kubectlUsers: [nobody.here]}"),
+            bare("remove kubeadm.extraArgs.controllerManager.cloud-config", "kubeadm: {extraArgs: {controllerManager: {cloud-config: /etc/kubernetes/pki/cloud.conf}}}"),
+            built("remove etcd.extraArgs.enable-v2", PLAN, "kubernetes: 1.33.4, etcd: {stacked: true, extraArgs: {enable-v2: false}}").defining("kubernetes", "1.34.2"),
+            built("remove kubeadm.extraArgs.kubelet.pod-infra-container-image", PLAN, "kubeadm: {extraArgs: {kubelet: {pod-infra-container-image: 'pause:3.10'}}}").defining("kubernetes", "1.35.2"));
     }
 
     /** Definitions that are refused without a look at hosts, by the edit that makes them valid. */
@@ -282,7 +293,8 @@ class FollowedRemediesTest {
     }
 
     static Stream<Row> chosen() {
-        return rows().stream().filter(row -> row.actions().matches(System.getProperty("kha.remedies", ".*")));
+        return Stream.concat(rows().stream(), keyEdits().stream())
+                .filter(row -> row.actions().matches(System.getProperty("kha.remedies", ".*")));
     }
 
     private static List<Diagnostic> verified(Kha kha, CrossingSite site) {
@@ -373,8 +385,12 @@ class FollowedRemediesTest {
             case "rename-host" ->
                 site.definition = Definition.parse(Definition.toJson(site.definition)
                         .replace('"' + action.hosts().getFirst() + '"', '"' + arguments.get("name") + '"'));
+
             default -> {
-                if (advice.isPossible(site)) {
+                if (advice.name().matches("remove .*[*\\[].*")) {
+                    site.definition = Definition.parse(
+                            Definition.edit(Definition.toJson(site.definition), Fix.of("", List.of(action))));
+                } else if (advice.isPossible(site)) {
                     advice.follow(site, kha);
                     advice.command().ifPresent(site::run);
                 } else {

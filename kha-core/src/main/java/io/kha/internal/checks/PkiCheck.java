@@ -1,7 +1,5 @@
 package io.kha.internal.checks;
 
-import io.kha.internal.remedy.KeyEdits;
-import io.kha.internal.remedy.Remedies;
 import io.kha.Authority;
 import io.kha.Binaries;
 import io.kha.Pki;
@@ -11,6 +9,8 @@ import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.userfiles.SignedFolder;
 import io.kha.internal.util.Shown;

@@ -210,8 +210,13 @@ public record PlanDocument(
                         "the text is not a saved plan: \"format\" is missing; save a plan with " + save);
             }
             if (format.asInt(0) < 1 || format.asInt(0) > FORMAT) {
-                throw Remedy.PLAN.as("plan again with this version").exception(ErrorCode.INVALID_FILE, Wording.JAVA, "the plan has format " + format.asInt(0) + ", but this version of kha reads formats 1 to "
-                                + FORMAT);
+                throw Remedy.PLAN
+                        .as("plan again with this version")
+                        .exception(
+                                ErrorCode.INVALID_FILE,
+                                Wording.JAVA,
+                                "the plan has format " + format.asInt(0)
+                                        + ", but this version of kha reads formats 1 to " + FORMAT);
             }
             whole(tree, "", remedy);
             for (var field : lacking(format.asInt(0)).properties()) {

@@ -8,8 +8,7 @@ import io.kha.Health;
 import io.kha.Report;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.model.Verdict;
-import io.kha.internal.step.Brief;
-import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Finding;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes reports of symptoms. */
+/** Makes reports of findings. */
 public final class Reports {
     private Reports() {}
 
@@ -25,7 +24,7 @@ public final class Reports {
         var groups = causes.groups();
         return new Report(
                 checks,
-                causes.causesFirst().stream().map(Symptom::diagnostic).toList(),
+                causes.causesFirst().stream().map(Finding::listed).toList(),
                 health,
                 causes.summary().map(it -> rootCause(groups.getFirst(), it)),
                 groups.stream().map(Reports::group).toList(),
@@ -33,12 +32,12 @@ public final class Reports {
     }
 
     /** The report of checks whose findings do not explain each other. */
-    public static Report of(List<String> checks, List<Symptom> found) {
+    public static Report of(List<String> checks, List<Finding> found) {
         return of(checks, new RootCauses(found, List.of(), List.of(), Map.of()), Optional.empty(), "");
     }
 
     /** Adds checks whose findings explain no others. Each of their errors degrades the cluster's health. */
-    public static Report plus(Report report, List<String> checks, List<Symptom> found, Cluster cluster) {
+    public static Report plus(Report report, List<String> checks, List<Finding> found, Cluster cluster) {
         var more = of(checks, new RootCauses(found, cluster.hosts(), List.of(), Map.of()), Optional.empty(), "");
         return new Report(
                 Lists.concat(report.checks(), checks),
@@ -52,39 +51,37 @@ public final class Reports {
                 report.leaders());
     }
 
-    private static Report.Group group(List<Symptom> alike) {
+    private static Report.Group group(List<Finding> alike) {
         return new Report.Group(
-                alike.stream()
-                        .map(it -> Symptom.worded(it.diagnostic(), it.brief().found()))
-                        .toList(),
-                alike.stream().mapToInt(it -> it.brief().consequences()).sum());
+                alike.stream().map(Finding::shown).toList(),
+                alike.stream().mapToInt(Finding::explained).sum());
     }
 
     /** Has remedies as data only if it says more than the first group does. */
-    private static Diagnostic rootCause(List<Symptom> root, RootCauses.Summary summary) {
+    private static Diagnostic rootCause(List<Finding> root, RootCauses.Summary summary) {
         var first = root.getFirst();
-        boolean saysMore = first.brief().hasOwnCause()
-                || !first.brief().next().equals(first.finding().remedy());
+        boolean saysMore = first.hasOwnCause()
+                || !first.summary().remedy().equals(first.diagnostic().remedy());
         return Diagnostic.error("", summary.cause(), "")
                 .withCode(first.code())
                 .withRemedies(summary.next(), saysMore ? next(root, summary.next()) : List.of());
     }
 
     /** The first thing to do about the root cause, and the alternatives whose calls its finding does not show. */
-    private static List<Fix> next(List<Symptom> root, String advice) {
+    private static List<Fix> next(List<Finding> root, String advice) {
         var first = root.getFirst();
-        var below = first.remedies();
-        var next = new ArrayList<>(first.brief().fixes());
+        var below = first.diagnostic().remedies();
+        var next = new ArrayList<>(first.summary().remedies());
         boolean unreachable =
-                first.brief().rank() == Brief.Rank.SILENT && first.code().equals(ErrorCode.HOST_UNREACHABLE);
+                first.rank() == Finding.Rank.SILENT && first.code().equals(ErrorCode.HOST_UNREACHABLE);
         if (unreachable && !next.isEmpty()) {
             var alike = root.stream()
-                    .map(it -> it.diagnostic().withRemedies("", it.brief().fixes()))
+                    .map(it -> it.listed().withRemedies("", it.summary().remedies()))
                     .toList();
             ProblemLayout.merged(alike, 0, Optional.empty()).ifPresent(fix -> next.set(0, fix));
-        } else if (advice.equals(first.finding().remedy())) {
+        } else if (advice.equals(first.diagnostic().remedy())) {
             return below;
-        } else if (next.isEmpty() || !advice.equals(first.brief().next())) {
+        } else if (next.isEmpty() || !advice.equals(first.summary().remedy())) {
             return List.of(Fix.of(advice, List.of()));
         } else {
             var calls = below.stream()

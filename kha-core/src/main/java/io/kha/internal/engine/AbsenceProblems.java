@@ -47,7 +47,10 @@ final class AbsenceProblems {
                     host,
                     Diagnostics.prefixed("the leaving host is neither drained nor reset: ", why),
                     Remedies.of(check)
-                            .line("; ", Remedies.manual("if the host comes back, keep it in `leaving` and "), Remedy.APPLY.as("apply again to reset it")));
+                            .line(
+                                    "; ",
+                                    Remedies.manual("if the host comes back, keep it in `leaving` and "),
+                                    Remedy.APPLY.as("apply again to reset it")));
         }
         if (job.absent().contains(host.name())) {
             return warning(

@@ -1,7 +1,5 @@
 package io.kha.internal.engine;
 
-import io.kha.Wording;
-import io.kha.internal.remedy.Remedy;
 import io.kha.Cancellation;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
@@ -9,7 +7,9 @@ import io.kha.MaintenanceWindow;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.Wording;
 import io.kha.internal.document.PlanInternals;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -92,11 +92,16 @@ final class ClosingTime {
                 .map(PlannedStep::host)
                 .distinct()
                 .toList();
-        var why = Remedy.APPLY.as("apply again in the next window").to(Diagnostic.warning(
-                        Diagnostics.WINDOW_PLACE,
-                        "the window " + window.orElseThrow()
-                                + (end.equals(Instant.MIN) ? " is not open" : " has closed")
-                                + (nodes.isEmpty() ? "" : "; nodes that remain: " + Lists.few(nodes)), ""), Wording.JAVA)
+        var why = Remedy.APPLY
+                .as("apply again in the next window")
+                .to(
+                        Diagnostic.warning(
+                                Diagnostics.WINDOW_PLACE,
+                                "the window " + window.orElseThrow()
+                                        + (end.equals(Instant.MIN) ? " is not open" : " has closed")
+                                        + (nodes.isEmpty() ? "" : "; nodes that remain: " + Lists.few(nodes)),
+                                ""),
+                        Wording.JAVA)
                 .withCode(ErrorCode.WINDOW_CLOSED);
         return PlanInternals.changed(
                 rest,

@@ -15,10 +15,10 @@ import io.kha.RunEvent;
 import io.kha.internal.document.PlanInternals;
 import io.kha.internal.engine.OwnerCheck.Foreign;
 import io.kha.internal.handover.Handover;
+import io.kha.internal.step.Finding;
 import io.kha.internal.step.HealthPart;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.StatusPart;
-import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Diagnostics;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -335,7 +335,7 @@ public final class Engine implements AutoCloseable {
             Inventory inventory,
             List<Check> checks,
             List<StatusPart> parts,
-            UnaryOperator<List<Symptom>> explain)
+            UnaryOperator<List<Finding>> explain)
             throws InterruptedException {
         var ofHealth = parts.stream().filter(HealthPart::is).toList();
         return examine(cluster, inventory, checks, ofHealth, explain).report();
@@ -350,7 +350,7 @@ public final class Engine implements AutoCloseable {
             Inventory inventory,
             List<Check> checks,
             List<StatusPart> parts,
-            UnaryOperator<List<Symptom>> explain)
+            UnaryOperator<List<Finding>> explain)
             throws InterruptedException {
         var facts = begin(cluster);
         // Only a new connection finds out at once that etcd is gone. On a kept one, requests would wait for their

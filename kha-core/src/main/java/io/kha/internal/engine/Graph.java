@@ -1,10 +1,10 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.MaintenanceStep;

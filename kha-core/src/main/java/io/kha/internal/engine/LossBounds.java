@@ -1,6 +1,5 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Loss;
@@ -9,6 +8,7 @@ import io.kha.PlannedStep;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.CommandNote;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Drain;

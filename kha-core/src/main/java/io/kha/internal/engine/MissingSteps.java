@@ -1,10 +1,10 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Failures;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -5,9 +5,9 @@ import io.kha.Diagnostic;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.util.Matches;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
@@ -54,25 +54,25 @@ record OtherEndpoint(Cluster cluster, String hostPort) {
     }
 
     /** The new endpoint cannot fail yet, so its findings become one difference. The one in use can. */
-    List<Symptom> judged(List<Symptom> found, List<Check> checks, Facts facts) {
+    List<Finding> judged(List<Finding> found, List<Check> checks, Facts facts) {
         var all = new ArrayList<>(found);
-        if (all.removeIf(it -> it.is(Sign.OTHER_ENDPOINT)
-                || checks.stream().anyMatch(check -> NeedsControlPlane.isOfEndpoint(check, it.finding())))) {
+        if (all.removeIf(it -> it.is(Kind.OTHER_ENDPOINT)
+                || checks.stream().anyMatch(check -> NeedsControlPlane.isOfEndpoint(check, it.diagnostic())))) {
             var wanted = cluster.endpoint().hostPort();
             var what = "the cluster uses the endpoint " + hostPort + ", but the definition has " + wanted;
             var remedies = Remedy.APPLY
                     .as("apply a plan")
                     .orAfter(", ", "or put the endpoint in use back into the definition", Remedies.set("endpoint"));
-            all.add(error(what, "", Sign.DIFFERS).helped(remedies, cluster.wording()));
+            all.add(error(what, "", Kind.DIFFERS).map(own -> remedies.to(own, cluster.wording())));
         }
         if (fails(facts)) {
             var what = "the API does not answer at the endpoint in use, " + hostPort;
-            all.add(error(what, "check its load balancer, and the apiservers behind it", Sign.NEEDS_QUORUM));
+            all.add(error(what, "check its load balancer, and the apiservers behind it", Kind.NEEDS_QUORUM));
         }
         return all;
     }
 
-    private static Symptom error(String what, String remedy, Sign sign) {
-        return new Symptom(Diagnostic.finding(Diagnostic.Severity.ERROR, CHECK, "", what, remedy), sign);
+    private static Finding error(String what, String remedy, Kind kind) {
+        return new Finding(Diagnostic.finding(Diagnostic.Severity.ERROR, CHECK, "", what, remedy), kind);
     }
 }

@@ -1,6 +1,5 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
@@ -16,6 +15,7 @@ import io.kha.internal.document.PlanParts;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.Reported;
@@ -166,7 +166,8 @@ final class Planner {
     }
 
     private static Diagnostic unread(Graph.Node node, String intro, UnknownRead u) {
-        return Retry.after(Diagnostic.error(where(node), intro + u.getMessage(), FailureRemedies.of(u) + ", then plan again"));
+        return Retry.after(
+                Diagnostic.error(where(node), intro + u.getMessage(), FailureRemedies.of(u) + ", then plan again"));
     }
 
     private List<Diagnostic> diagnostics() {

@@ -1,9 +1,9 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Plan;
 import io.kha.internal.document.PlanInternals;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Area;
 import io.kha.internal.step.Deferred;

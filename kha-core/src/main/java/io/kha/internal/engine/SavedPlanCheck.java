@@ -1,6 +1,5 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Highlight;
@@ -8,6 +7,7 @@ import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.document.PlanInternals;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Failures;
 import io.kha.internal.step.Rewrite;
 import io.kha.internal.util.Build;
@@ -59,16 +59,19 @@ final class SavedPlanCheck {
     static Optional<Diagnostic> stale(Plan saved, Plan now, Planner planner, Supplier<List<Highlight>> edits) {
         if (saved.isForAnotherDefinition()) {
             return Optional.of(
-                    Retry.after(Failures.of(
-                            ErrorCode.OTHER_DEFINITION,
-                            saved.cluster().name(),
-                            "plan",
-                            otherBuild(saved) + "the plan was saved for another definition: "
-                                    + difference(
-                                            saved,
-                                            edits.get()), // Always said, because builds without a commit cannot be
-                            // told apart.
-                            "plan again with this definition. If it is unchanged, another version of kha read its files differently, such as their CRLF line endings")));
+                    Retry.after(
+                            Failures.of(
+                                    ErrorCode.OTHER_DEFINITION,
+                                    saved.cluster().name(),
+                                    "plan",
+                                    otherBuild(saved) + "the plan was saved for another definition: "
+                                            + difference(
+                                                    saved,
+                                                    edits
+                                                            .get()), // Always said, because builds without a commit
+                                                                     // cannot be
+                                    // told apart.
+                                    "plan again with this definition. If it is unchanged, another version of kha read its files differently, such as their CRLF line endings")));
         }
         var missing = MissingSteps.refusal(saved, step -> planner.ops(step).isPresent());
         if (missing.isPresent()) {

@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.LastErrors;
 import io.kha.internal.logs.Suspects;
-import io.kha.internal.step.Brief;
 import io.kha.internal.util.Lists;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
@@ -16,7 +15,7 @@ final class SilentApi {
     private SilentApi() {}
 
     /** The causes on the first master that shows any. */
-    static List<Brief.Cause> causes(Cluster cluster, Facts facts, Survey survey) throws InterruptedException {
+    static List<LastErrors.Cause> causes(Cluster cluster, Facts facts, Survey survey) throws InterruptedException {
         var programs = Lists.concat(List.of("etcd", "kube-apiserver"), Suspects.ofNode(cluster));
         var read = LastErrors.read(LastErrors.LATELY, programs);
         var wanted = new LinkedHashMap<Host, List<Read<?>>>();
@@ -27,8 +26,8 @@ final class SilentApi {
                 var errors = new LastErrors(master.name(), programs, answer.out());
                 if (errors.hasCause()) {
                     return errors.causes().stream()
-                            .map(it ->
-                                    new Brief.Cause(it.words(), facts.redactor().clean(it.logged())))
+                            .map(it -> new LastErrors.Cause(
+                                    it.words(), facts.redactor().clean(it.logged())))
                             .toList();
                 }
             }

@@ -1,9 +1,9 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.UnknownRead;

@@ -1,6 +1,5 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Diagnostic;
@@ -12,17 +11,18 @@ import io.kha.internal.model.RootCauses;
 import io.kha.internal.model.Verdict;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Brief;
-import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.remedy.Retry;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StatusPart;
 import io.kha.internal.step.StepId;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
-import io.kha.internal.step.SymptomCheck;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
@@ -51,7 +51,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
      * @param parts the parts of a status that tell the leaders and the health
      * @param explain puts findings down to their causes
      */
-    Engine.Examined verify(List<Check> checks, List<StatusPart> parts, UnaryOperator<List<Symptom>> explain)
+    Engine.Examined verify(List<Check> checks, List<StatusPart> parts, UnaryOperator<List<Finding>> explain)
             throws InterruptedException {
         var wanted = new LinkedHashMap<Host, Set<Read<?>>>();
         cluster.masters()
@@ -79,7 +79,8 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
             if (silence != null && !cluster.leaving().contains(host)) { // a leaving host may well be gone
                 findings.add(
                         host.name(),
-                        silent(host, silence).coded(facts.trouble(host).code()));
+                        silent(host, silence)
+                                .map(own -> own.withCode(facts.trouble(host).code())));
             }
         }
         var renamed = new LinkedHashMap<Host, List<Read<?>>>();
@@ -101,8 +102,8 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 .collect(Collectors.joining(", "));
         var leaders = known.isEmpty() ? "" : "leaders: " + known;
         var judged = status.otherEndpoint()
-                .map(inUse -> inUse.judged(findings.symptoms(), checks, facts))
-                .orElseGet(findings::symptoms);
+                .map(inUse -> inUse.judged(findings.classified(), checks, facts))
+                .orElseGet(findings::classified);
         var clean = withoutNewHosts(judged, asked, live).stream()
                 .map(found -> found.redacted(facts.redactor()::clean))
                 .toList();
@@ -112,9 +113,9 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         return new Engine.Examined(Reports.of(ids, causes, Optional.of(health), leaders), live);
     }
 
-    private RootCauses causes(List<Symptom> symptoms, List<Check> asked) {
+    private RootCauses causes(List<Finding> classified, List<Check> asked) {
         return new RootCauses(
-                symptoms,
+                classified,
                 cluster.hosts(),
                 Lists.concat(cluster.masters(), cluster.etcdMembers()),
                 asked.stream()
@@ -124,58 +125,61 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
     }
 
     /** Leaves out what does not run on a host that has yet to join. The finding that it has no Node stays. */
-    private List<Symptom> withoutNewHosts(List<Symptom> found, List<Check> checks, ClusterStatus live) {
+    private List<Finding> withoutNewHosts(List<Finding> found, List<Check> checks, ClusterStatus live) {
         var unjoined = Verdict.unjoined(live);
         var hosts = found.stream()
-                .filter(it -> it.is(Sign.NO_NODE))
-                .map(it -> it.finding().host())
+                .filter(it -> it.is(Kind.NO_NODE))
+                .map(it -> it.diagnostic().host())
                 .filter(host -> unjoined.contains(host) && !hasJoined(host))
                 .collect(Collectors.toSet());
         var running =
                 checks.stream().filter(NeedsControlPlane::is).map(Check::id).toList();
         return found.stream()
-                .filter(it -> it.is(Sign.NO_NODE)
-                        || !hosts.contains(it.finding().host())
-                        || !running.contains(it.finding().check()))
+                .filter(it -> it.is(Kind.NO_NODE)
+                        || !hosts.contains(it.diagnostic().host())
+                        || !running.contains(it.diagnostic().check()))
                 .toList();
     }
 
-    private Symptom silent(Host host, String silence) throws InterruptedException {
+    private Finding silent(Host host, String silence) throws InterruptedException {
         var out = facts.leftOut(host);
         if (out != null) {
             var check = out.isError() ? StepId.HOST_IDENTITY.id() : ANSWERS;
-            var it = new Symptom(out.as(out.severity(), host.name()).withCheck(check));
+            var it = new Finding(out.as(out.severity(), host.name()).withCheck(check));
             return out.isError() ? it.root(Rank.SILENT) : it;
         }
         boolean api = host.equals(Fleet.API);
-        var causes = api ? SilentApi.causes(cluster, facts, survey) : List.<Brief.Cause>of();
+        var causes = api
+                ? SilentApi.causes(cluster, facts, survey).stream()
+                        .map(it -> Diagnostics.of(it.words()).withDetail(": ", it.logged()))
+                        .toList()
+                : List.<Diagnostic>of();
         var what = facts.whySilent(host);
         for (var cause : causes) {
-            what = what.withDetail("; ", cause.text());
+            what = what.withDetail("; ", cause.what());
         }
         var remedy = causes.isEmpty() ? remedy(host) : Remedies.manual("fix that cause");
         boolean canLeave = FailureRemedies.canLeave(host, cluster, facts);
         var repair = Remedies.alternative("; ", "during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host));
-        var symptom = new Symptom(what.withCheck(ANSWERS))
-                .helped(
-                        remedy.and(", then verify again",
-                                repair.and(FailureRemedies.ifLost(host, cluster))
-                                        .when(canLeave)),
-                        cluster.wording());
+        var finding = new Finding(remedy.and(
+                        ", then verify again",
+                        repair.and(FailureRemedies.ifLost(host, cluster)).when(canLeave))
+                .to(what.withCheck(ANSWERS), cluster.wording()));
         if (api) {
             var next = remedy.or(Remedy.DIAGNOSE, " collects the logs");
-            return symptom.root(
+            return finding.root(
                     Rank.COMPONENT,
                     List.of(),
-                    causes.isEmpty() ? new Brief.Cause(silence, "") : causes.getFirst(),
-                    next,
-                    cluster.wording());
+                    next.to(causes.isEmpty() ? Diagnostics.of(silence) : causes.getFirst(), cluster.wording()));
         }
         var without = remedy.and(repair).or(FailureRemedies.leave(host, cluster), " and ", Remedy.APPLY.run());
-        var headline = symptom.diagnostic().headline();
+        var headline = what.headline();
         var refusal = facts.refusesLogin(host) ? "kha cannot log in" : headline;
         var why = facts.refuses(host) ? refusal : "the host does not answer";
-        return symptom.root(Rank.SILENT, List.of(host.name()), why, canLeave ? without : remedy, cluster.wording());
+        return finding.root(
+                Rank.SILENT,
+                List.of(host.name()),
+                (canLeave ? without : remedy).to(Diagnostics.of(why), cluster.wording()));
     }
 
     private boolean hasJoined(String host) {
@@ -201,7 +205,12 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
 
     /** The finding for a check that throws an exception. The other checks still run. */
     private static Diagnostic broken(Check check, RuntimeException e) {
-        return Retry.after(Diagnostic.finding(Diagnostic.Severity.ERROR, check.id(), "", "the check itself failed: " + e, "fix the check, then verify again"));
+        return Retry.after(Diagnostic.finding(
+                Diagnostic.Severity.ERROR,
+                check.id(),
+                "",
+                "the check itself failed: " + e,
+                "fix the check, then verify again"));
     }
 
     /** Asks a check for its findings, and reads what it needs but has not announced. */
@@ -209,10 +218,10 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         for (int round = 0; round < ROUNDS; round++) {
             try {
                 readFurther(check, fleet);
-                for (var it : SymptomCheck.run(check, fleet)) {
+                for (var it : ClassifyingCheck.run(check, fleet)) {
                     boolean custom =
-                            !Harmless.isOwn(check) && it.finding().code().equals(ErrorCode.UNKNOWN);
-                    findings.add(custom ? it.coded(ErrorCode.CUSTOM) : it);
+                            !Harmless.isOwn(check) && it.diagnostic().code().equals(ErrorCode.UNKNOWN);
+                    findings.add(custom ? it.map(own -> own.withCode(ErrorCode.CUSTOM)) : it);
                 }
                 return;
             } catch (UnknownRead u) {
@@ -247,9 +256,13 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var what = "cannot read " + ReadName.of(u.read()) + (u.words().isEmpty() ? "" : ": " + u.words());
         findings.add(
                 u.why() == UnknownRead.Why.UNREACHABLE ? host : host + " " + what,
-                u.code(),
-                Diagnostic.finding(
-                        Diagnostic.Severity.ERROR, check, host, what, FailureRemedies.of(u) + ", then verify again"));
+                new Finding(Retry.after(Diagnostic.finding(
+                                Diagnostic.Severity.ERROR,
+                                check,
+                                host,
+                                what,
+                                FailureRemedies.of(u) + ", then verify again"))
+                        .withCode(u.code())));
     }
 
     private void readFurther(Check check, Fleet fleet) throws InterruptedException {

@@ -1,7 +1,6 @@
 package io.kha.internal.logs;
 
 import io.kha.internal.render.Templates;
-import io.kha.internal.step.Brief.Cause;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
 import io.kha.transport.Read;
@@ -217,6 +216,9 @@ public final class LastErrors {
     static String text(String host, Collection<Breakdown> breakdowns, String ended) {
         return text(causes(host, breakdowns, ended));
     }
+
+    /** How a program has failed, and the line of its log that says why. */
+    public record Cause(String words, String logged) {}
 
     public static String text(List<Cause> causes) {
         return causes.stream()

@@ -2,10 +2,9 @@ package io.kha.internal.model;
 
 import io.kha.Diagnostic.Severity;
 import io.kha.Host;
-import io.kha.internal.step.Brief;
-import io.kha.internal.step.Brief.Rank;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ public final class RootCauses {
     private static final int LONG = 240;
 
     private final Map<String, String> addresses = new HashMap<>();
-    private final List<Symptom> symptoms;
+    private final List<Finding> classified;
     private final List<String> central;
     private final Map<String, Boolean> dependent;
 
@@ -36,22 +35,22 @@ public final class RootCauses {
      * @param central the masters and etcd's members
      * @param dependent the ids of the checks that look at what runs, and so find consequences; true for those that ask the API
      */
-    public RootCauses(List<Symptom> symptoms, List<Host> hosts, List<Host> central, Map<String, Boolean> dependent) {
+    public RootCauses(List<Finding> classified, List<Host> hosts, List<Host> central, Map<String, Boolean> dependent) {
         hosts.forEach(host -> addresses.put(host.name(), host.address()));
         this.central = Lists.with(central, Fleet.API).stream().map(Host::name).toList();
         this.dependent = Map.copyOf(dependent);
-        this.symptoms = withLostFilesOnce(symptoms);
+        this.classified = withLostFilesOnce(classified);
     }
 
     /** The findings that no other explains, the most urgent first. Those that differ only in their host form a group. */
-    public List<List<Symptom>> groups() {
+    public List<List<Finding>> groups() {
         return List.copyOf(Lists.grouped(folded(causesFirst()), this::onAnyHost).values());
     }
 
     /** Makes what follows from a lost file a detail of that finding, because no other remedy would help. */
-    private List<Symptom> withLostFilesOnce(List<Symptom> symptoms) {
-        var rest = new ArrayList<>(symptoms);
-        for (var lost : symptoms.stream().filter(it -> it.is(Sign.LOST_FILE)).toList()) {
+    private List<Finding> withLostFilesOnce(List<Finding> classified) {
+        var rest = new ArrayList<>(classified);
+        for (var lost : classified.stream().filter(it -> it.is(Kind.LOST_FILE)).toList()) {
             var following = rest.stream().filter(it -> explains(lost, it)).toList();
             rest.removeAll(following);
             rest.set(rest.indexOf(lost), lost.explaining(following));
@@ -60,13 +59,13 @@ public final class RootCauses {
     }
 
     /** The findings in their order, except that the root cause is first, and every cause is ahead of the findings that it explains. */
-    public List<Symptom> causesFirst() {
-        var ordered = new ArrayList<>(symptoms);
-        var roots = folded(symptoms);
+    public List<Finding> causesFirst() {
+        var ordered = new ArrayList<>(classified);
+        var roots = folded(classified);
         roots.stream()
                 .limit(1)
-                .filter(root -> isError(root) && root.brief().rank() != Rank.NONE)
-                .filter(root -> root.brief().rank() != Rank.QUORUM) // the findings ahead of it are its causes
+                .filter(root -> isError(root) && root.rank() != Rank.NONE)
+                .filter(root -> root.rank() != Rank.QUORUM) // the findings ahead of it are its causes
                 .forEach(root -> ordered.addFirst(ordered.remove(indexOf(root, ordered))));
         for (var root : roots) {
             int at = indexOf(root, ordered);
@@ -78,9 +77,9 @@ public final class RootCauses {
         return ordered;
     }
 
-    /** A root differs from the listed symptom by its count of consequences. */
-    private static int indexOf(Symptom root, List<Symptom> all) {
-        return all.stream().map(Symptom::finding).toList().indexOf(root.finding());
+    /** A root differs from the listed finding by its count of consequences. */
+    private static int indexOf(Finding root, List<Finding> all) {
+        return all.stream().map(Finding::listed).toList().indexOf(root.listed());
     }
 
     /** The root cause and the first thing to do. */
@@ -90,15 +89,15 @@ public final class RootCauses {
     public Optional<Summary> summary() {
         var shown = folded(causesFirst());
         if (!addresses.isEmpty() && !shown.isEmpty() && isError(shown.getFirst())) {
-            var first = shown.getFirst().brief();
+            var first = shown.getFirst().summary();
             var hosts = shown.stream()
-                    .map(Symptom::brief)
-                    .filter(other -> other.cause().equals(first.cause()))
+                    .map(Finding::summary)
+                    .filter(other -> other.what().equals(first.what()))
                     .flatMap(other -> other.hosts().stream())
                     .distinct()
                     .toList();
-            var cause = (hosts.isEmpty() ? "" : Lists.few(hosts) + ": ") + oneLine(first);
-            var next = first.next().length() > LONG ? "follow the remedy of the first error below" : first.next();
+            var cause = (hosts.isEmpty() ? "" : Lists.few(hosts) + ": ") + oneLine(shown.getFirst());
+            var next = first.remedy().length() > LONG ? "follow the remedy of the first error below" : first.remedy();
             var unnamed = hosts.stream()
                     .filter(host -> general(next, host, addresses).equals(next))
                     .toList();
@@ -108,67 +107,67 @@ public final class RootCauses {
         return Optional.empty();
     }
 
-    private List<Symptom> folded(List<Symptom> findings) {
+    private List<Finding> folded(List<Finding> findings) {
         var ordered = findings.stream()
-                .sorted(Comparator.comparingInt(this::urgency)
-                        .thenComparing(it -> it.brief().rank()))
+                .sorted(Comparator.comparingInt(this::urgency).thenComparing(it -> it.rank()))
                 .toList();
-        var shown = new ArrayList<Symptom>();
-        for (var symptom : ordered) {
+        var shown = new ArrayList<Finding>();
+        for (var finding : ordered) {
             IntStream.range(0, shown.size())
-                    .filter(at -> explains(shown.get(at), symptom))
+                    .filter(at -> explains(shown.get(at), finding))
                     .findFirst()
                     .ifPresentOrElse(
-                            at -> shown.set(at, shown.get(at).explaining(symptom.weight())), () -> shown.add(symptom));
+                            at -> shown.set(at, shown.get(at).explaining(1 + finding.explained(), "")),
+                            () -> shown.add(finding));
         }
         return shown;
     }
 
     /** What is wrong with the control plane comes before what is wrong with a worker. */
-    private int urgency(Symptom symptom) {
-        if (!isError(symptom)) {
-            return symptom.is(Sign.DIFFERS) ? 5 : 4;
+    private int urgency(Finding finding) {
+        if (!isError(finding)) {
+            return finding.is(Kind.DIFFERS) ? 5 : 4;
         }
-        if (symptom.brief().rank() != Rank.NONE || symptom.is(Sign.NEEDS_QUORUM)) {
-            var hosts = symptom.brief().hosts();
+        if (finding.rank() != Rank.NONE || finding.is(Kind.NEEDS_QUORUM)) {
+            var hosts = finding.summary().hosts();
             return hosts.isEmpty() || !Collections.disjoint(hosts, central) ? 0 : 1;
         }
-        return symptom.is(Sign.DIFFERS) ? 3 : 2;
+        return finding.is(Kind.DIFFERS) ? 3 : 2;
     }
 
-    private boolean explains(Symptom root, Symptom other) {
-        var cause = root.brief();
-        var rank = other.brief().rank();
-        if (cause.rank() == Rank.NONE || cause.rank() == rank || !isError(root) || other.is(Sign.DIFFERS)) {
+    private boolean explains(Finding root, Finding other) {
+        var cause = root.summary();
+        var rank = other.rank();
+        if (root.rank() == Rank.NONE || root.rank() == rank || !isError(root) || other.is(Kind.DIFFERS)) {
             return false;
         }
         boolean stopped = rank == Rank.RUNTIME || rank == Rank.KUBELET;
-        boolean follows = stopped || dependent.containsKey(other.finding().check());
-        var hosts = other.brief().hosts();
+        boolean follows = stopped || dependent.containsKey(other.diagnostic().check());
+        var hosts = other.summary().hosts();
         boolean there = !hosts.isEmpty() && cause.hosts().containsAll(hosts);
-        return switch (cause.rank()) {
+        return switch (root.rank()) {
             case OPERATION -> follows && rank != Rank.RUNTIME;
             case QUORUM -> false; // it has taken in its consequences, and what is left may be its cause
-            case COMPONENT -> there && other.is(Sign.NEEDS_QUORUM);
+            case COMPONENT -> there && other.is(Kind.NEEDS_QUORUM);
             // Units such as keepalived or an external etcd need no kubelet, so they fail for reasons of their own.
             case SETTING, RUNTIME, KUBELET ->
                 there
                         && (stopped
-                                || dependent.getOrDefault(other.finding().check(), false)
-                                || cause.cause().equals(other.brief().cause()));
+                                || dependent.getOrDefault(other.diagnostic().check(), false)
+                                || cause.what().equals(other.summary().what()));
             default -> there && follows;
         };
     }
 
     /** What equal findings of several hosts have in common. */
-    private List<Object> onAnyHost(Symptom symptom) {
-        var finding = symptom.finding();
+    private List<Object> onAnyHost(Finding found) {
+        var finding = found.diagnostic();
         var host = finding.host();
         return List.of(
                 finding.severity(),
                 finding.check(),
                 host.isEmpty() ? "" : "HOST",
-                general(symptom.brief().detail(), host, addresses),
+                general(finding.what(), host, addresses),
                 general(finding.remedy(), host, addresses));
     }
 
@@ -183,19 +182,20 @@ public final class RootCauses {
     }
 
     /** A long cause goes without its details, or with only the end of the program's error, which says why. */
-    private static String oneLine(Brief brief) {
-        var cause = brief.cause();
-        if (cause.text().length() <= SHORT) {
-            return cause.text();
+    private static String oneLine(Finding root) {
+        var cause = root.summary();
+        if (cause.what().length() <= SHORT) {
+            return cause.what();
         }
-        int excess = cause.logged().length() - LOGGED;
+        var logged = String.join(" ", cause.details());
+        int excess = logged.length() - LOGGED;
         if (excess > 0) {
-            return cause.words() + ": ... " + cause.logged().substring(excess).replaceFirst("^\\S* ", "");
+            return cause.headline() + ": ... " + logged.substring(excess).replaceFirst("^\\S* ", "");
         }
-        return brief.hasOwnCause() ? cause.text() : brief.found().headline();
+        return root.hasOwnCause() ? cause.what() : root.diagnostic().headline();
     }
 
-    private static boolean isError(Symptom symptom) {
-        return symptom.finding().severity() == Severity.ERROR;
+    private static boolean isError(Finding finding) {
+        return finding.diagnostic().severity() == Severity.ERROR;
     }
 }

@@ -5,7 +5,7 @@ import io.kha.Diagnostic;
 import io.kha.EtcdMemberStatus;
 import io.kha.Health;
 import io.kha.HostStatus;
-import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Finding;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,15 +17,15 @@ public final class Verdict {
     private Verdict() {}
 
     /** A host that has joined is not new, even if its Node is gone. */
-    public static Health of(ClusterStatus status, Predicate<String> joined, List<Symptom> symptoms) {
+    public static Health of(ClusterStatus status, Predicate<String> joined, List<Finding> findings) {
         var excused = new HashSet<>(unjoined(status));
         excused.removeIf(joined);
         status.hosts().stream().filter(HostStatus::outForRepair).forEach(host -> excused.add(host.name()));
-        boolean faults = symptoms.stream()
-                .filter(symptom -> !symptom.is(Symptom.Sign.DIFFERS))
-                .map(Symptom::finding)
+        boolean faults = findings.stream()
+                .filter(finding -> !finding.is(Finding.Kind.DIFFERS))
+                .map(Finding::diagnostic)
                 .anyMatch(found -> found.severity() == Diagnostic.Severity.ERROR && !excused.contains(found.host()));
-        boolean differences = symptoms.stream().anyMatch(symptom -> symptom.is(Symptom.Sign.DIFFERS));
+        boolean differences = findings.stream().anyMatch(finding -> finding.is(Finding.Kind.DIFFERS));
         return with(status.health(), faults, differences);
     }
 

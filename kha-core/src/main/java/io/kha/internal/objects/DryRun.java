@@ -1,9 +1,9 @@
 package io.kha.internal.objects;
 
-import io.kha.internal.remedy.Retry;
 import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.orMissing;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;

@@ -1,7 +1,5 @@
 package io.kha.internal.operations;
 
-import io.kha.Wording;
-import io.kha.internal.remedy.Retry;
 import static io.kha.internal.operations.ProbeFindings.CLEANUP;
 import static io.kha.internal.operations.ProbeFindings.PODS;
 import static io.kha.internal.util.JsonTrees.asText;
@@ -14,6 +12,7 @@ import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Report;
+import io.kha.Wording;
 import io.kha.internal.document.Reports;
 import io.kha.internal.engine.HostLocks;
 import io.kha.internal.recipe.base.ApiLists;
@@ -24,8 +23,9 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.Kubeconfig;
-import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Finding;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -65,13 +65,14 @@ public final class DeepVerification {
     /** The report of a plain verification, with the deep checks added. */
     public static Report after(Report plain, DrillTarget target) throws InterruptedException {
         var deep = new DeepVerification(target);
-        List<Symptom> stopped = List.of();
+        List<Finding> stopped = List.of();
         try (target) {
             deep.run();
         } catch (KhaException | UnknownRead e) {
             var what = "the checks with pods could not be made: " + e.getMessage();
-            stopped = List.of(new Symptom(AGAIN.to(Diagnostic.finding(Diagnostic.Severity.ERROR, PODS, "", what, ""), Wording.JAVA))
-                    .coded(Diagnostics.code(e, ErrorCode.UNKNOWN)));
+            stopped = List.of(new Finding(
+                    AGAIN.to(Diagnostic.finding(Diagnostic.Severity.ERROR, PODS, "", what, ""), Wording.JAVA)
+                            .withCode(Diagnostics.code(e, ErrorCode.UNKNOWN))));
         }
         return Reports.plus(plain, ProbeFindings.CHECKS, Lists.concat(deep.findings.all(), stopped), deep.cluster);
     }

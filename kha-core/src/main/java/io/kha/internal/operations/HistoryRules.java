@@ -1,6 +1,5 @@
 package io.kha.internal.operations;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -21,6 +20,7 @@ import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Failures;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Rewrite;

@@ -22,9 +22,9 @@ import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Finding;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Scope;
-import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -129,7 +129,7 @@ public final class HostCheckRun {
         }
         var checks = List.of(ANSWERS, SudoRecording.ID, LinkFaults.PORTS, LinkFaults.MTU);
         var all = members.isEmpty() ? checks : Lists.with(checks, DiskTimes.ID);
-        return Reports.of(all, findings.stream().map(Symptom::new).toList());
+        return Reports.of(all, findings.stream().map(Finding::new).toList());
     }
 
     private void warn(ErrorCode code, String host, String what, Remedies remedy) {

@@ -1,8 +1,8 @@
 package io.kha.internal.operations;
 
 import io.kha.internal.recipe.certificates.ExpiredCertificates;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.step.Fleet;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,26 +12,26 @@ final class LostQuorum {
     private LostQuorum() {}
 
     /** Expired certificates stop the API by themselves, and are then the cause of the lost quorum too. */
-    static List<Symptom> explain(List<Symptom> symptoms, ExpiredCertificates expired) {
+    static List<Finding> explain(List<Finding> findings, ExpiredCertificates expired) {
         var rest = joined(
-                symptoms,
-                Sign.EXPIRED,
-                symptom -> expired.mayCause(symptom) && (follows(symptom) || symptom.is(Sign.NO_QUORUM)));
-        return joined(rest, Sign.NO_QUORUM, LostQuorum::follows);
+                findings,
+                Kind.EXPIRED,
+                finding -> expired.mayCause(finding) && (follows(finding) || finding.is(Kind.NO_QUORUM)));
+        return joined(rest, Kind.NO_QUORUM, LostQuorum::follows);
     }
 
-    private static List<Symptom> joined(List<Symptom> symptoms, Sign cause, Predicate<Symptom> follows) {
-        var following = symptoms.stream().filter(follows).toList();
-        if (symptoms.stream().noneMatch(symptom -> symptom.is(cause))) {
-            return symptoms;
+    private static List<Finding> joined(List<Finding> findings, Kind cause, Predicate<Finding> follows) {
+        var following = findings.stream().filter(follows).toList();
+        if (findings.stream().noneMatch(finding -> finding.is(cause))) {
+            return findings;
         }
-        return symptoms.stream()
+        return findings.stream()
                 .filter(follows.negate())
-                .map(symptom -> symptom.is(cause) ? symptom.explaining(following) : symptom)
+                .map(finding -> finding.is(cause) ? finding.explaining(following) : finding)
                 .toList();
     }
 
-    private static boolean follows(Symptom symptom) {
-        return symptom.finding().host().equals(Fleet.API.name()) || symptom.is(Sign.NEEDS_QUORUM);
+    private static boolean follows(Finding finding) {
+        return finding.diagnostic().host().equals(Fleet.API.name()) || finding.is(Kind.NEEDS_QUORUM);
     }
 }

@@ -8,7 +8,7 @@ import io.kha.internal.nodes.PodTraffic;
 import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Finding;
 import io.kha.transport.CommandAnswer;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class ProbeFindings {
             List.of(PODS, LOGS, EXEC, SIGNALS, NETWORK, MTU, SERVICE, DNS, UPSTREAM, CLEANUP);
 
     private final Cluster cluster;
-    private final List<Symptom> all = new ArrayList<>();
+    private final List<Finding> all = new ArrayList<>();
     private final List<String> withoutUpstream = new ArrayList<>();
 
     ProbeFindings(Cluster cluster) {
@@ -38,15 +38,15 @@ final class ProbeFindings {
     }
 
     void error(String check, String host, String what, Object... remedy) {
-        all.add(symptom(Severity.ERROR, check, host, what, Remedies.of(remedy)));
+        all.add(classified(Severity.ERROR, check, host, what, Remedies.of(remedy)));
     }
 
     void warning(String check, String host, String what, Object... remedy) {
-        all.add(symptom(Severity.WARNING, check, host, what, Remedies.of(remedy)));
+        all.add(classified(Severity.WARNING, check, host, what, Remedies.of(remedy)));
     }
 
-    private Symptom symptom(Severity severity, String check, String host, String what, Remedies remedy) {
-        return new Symptom(Diagnostic.finding(severity, check, host, what, "")).helped(remedy, cluster.wording());
+    private Finding classified(Severity severity, String check, String host, String what, Remedies remedy) {
+        return new Finding(remedy.to(Diagnostic.finding(severity, check, host, what, ""), cluster.wording()));
     }
 
     /**
@@ -162,10 +162,10 @@ final class ProbeFindings {
                 && cluster.masters().stream().map(Host::address).toList().containsAll(upstream);
     }
 
-    List<Symptom> all() {
+    List<Finding> all() {
         var found = new ArrayList<>(all.stream().distinct().toList()); // a single node has two pods
         if (!withoutUpstream.isEmpty()) {
-            found.add(symptom(
+            found.add(classified(
                     hasNoNameServer() ? Severity.WARNING : Severity.ERROR,
                     UPSTREAM,
                     "",

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Downloads;
@@ -16,6 +15,7 @@ import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.ReleaseFile;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
@@ -126,7 +126,8 @@ public final class NeededFiles {
                                     "the hosts need files for "
                                             + lacking.getFirst().architecture() + ", which the bundle does not have",
                                     "create a bundle for all of the hosts' architectures")
-                            : Retry.now(Diagnostic.error(LACKING, "kha has not downloaded " + listed(lacking), "plan again")));
+                            : Retry.now(Diagnostic.error(
+                                    LACKING, "kha has not downloaded " + listed(lacking), "plan again")));
             return problems;
         }
         if (artifacts.contains(Artifact.ETCD) && EarlierEtcd.applies(fleet.cluster())) {

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Loss;
@@ -10,6 +9,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.HostReset;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Failures;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;

@@ -198,10 +198,17 @@ class EndedEarlyTest {
             assertEquals(
                     ErrorCode.DEADLINE_EXCEEDED,
                     outcome.diagnostics().getFirst().code());
-            assertEquals("[call apply]", outcome.diagnostics().getFirst().remedies().getFirst().actions().toString());
-answer.complete("");
-var rest = assertInstanceOf(Outcome.Cancelled.class, outcome).remaining();
-assertEquals(1, kha.apply(rest, _ -> {}, parent).orThrow().changes());
+            assertEquals(
+                    "[call apply]",
+                    outcome.diagnostics()
+                            .getFirst()
+                            .remedies()
+                            .getFirst()
+                            .actions()
+                            .toString());
+            answer.complete("");
+            var rest = assertInstanceOf(Outcome.Cancelled.class, outcome).remaining();
+            assertEquals(1, kha.apply(rest, _ -> {}, parent).orThrow().changes());
         }
     }
 

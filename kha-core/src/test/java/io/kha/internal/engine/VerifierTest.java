@@ -8,9 +8,9 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.internal.recipe.base.NamedCheck;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
-import io.kha.internal.step.SymptomCheck;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -48,7 +48,7 @@ class VerifierTest {
         }
     }
 
-    private static final class Forbidden extends NamedCheck implements SymptomCheck {
+    private static final class Forbidden extends NamedCheck implements ClassifyingCheck {
         private final Diagnostic finding;
 
         Forbidden(Diagnostic finding) {
@@ -57,8 +57,8 @@ class VerifierTest {
         }
 
         @Override
-        public List<Symptom> symptoms(Fleet fleet) {
-            return List.of(new Symptom(finding, Sign.NONE, "status 403"));
+        public List<Finding> classified(Fleet fleet) {
+            return List.of(new Finding(finding, Kind.NONE, "status 403"));
         }
     }
 

@@ -25,7 +25,7 @@ class ProbeFindingsTest {
                     new CommandAnswer(0, output, ""));
         }
         return findings.all().stream()
-                .map(it -> it.finding().severity() + " " + it.finding().check())
+                .map(it -> it.diagnostic().severity() + " " + it.diagnostic().check())
                 .toList();
     }
 

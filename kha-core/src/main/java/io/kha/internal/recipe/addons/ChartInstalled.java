@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.Plan;
@@ -9,6 +8,7 @@ import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.FleetCache;
@@ -126,7 +126,14 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
                 + names.entrySet().stream()
                         .map(it -> it.getValue() + " (" + it.getKey() + ")")
                         .collect(Collectors.joining("; "));
-        return unnamed.isEmpty() ? Optional.empty() : Optional.of(Retry.after(Decision.refused("addons", what, "check that the charts and their values are complete. If they are, plan again, and the new plan lists these deletions for approval")));
+        return unnamed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Retry.after(
+                                Decision.refused(
+                                        "addons",
+                                        what,
+                                        "check that the charts and their values are complete. If they are, plan again, and the new plan lists these deletions for approval")));
     }
 
     private List<Loss> lost(Fleet now) {

@@ -11,10 +11,10 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** {@code addons/charts}: each chart's release is as defined, and its workloads have their pods. */
-public final class ChartsCheck extends NamedCheck implements SymptomCheck {
+public final class ChartsCheck extends NamedCheck implements ClassifyingCheck {
     public ChartsCheck() {
         super(
                 "addons/charts",
@@ -35,7 +35,7 @@ public final class ChartsCheck extends NamedCheck implements SymptomCheck {
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         askTogether(PlannedFleet.advisory(fleet));
         var findings = new ArrayList<Diagnostic>();
         var differences = new HashSet<Diagnostic>();
@@ -80,7 +80,7 @@ public final class ChartsCheck extends NamedCheck implements SymptomCheck {
                 findings.add(chart.waits() && !excused ? error(fleet, "", text, look) : warning(fleet, "", text, look));
             }
         }
-        return Symptom.differences(findings, differences::contains);
+        return Finding.differences(findings, differences::contains);
     }
 
     /** Each chart's objects and kinds take three rounds of reads, which all of them share. */

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import io.kha.internal.remedy.Retry;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Addon;
@@ -11,6 +10,7 @@ import io.kha.internal.model.Charts;
 import io.kha.internal.objects.Deletion;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectName;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.ApiManifests;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.FleetCache;

@@ -12,10 +12,10 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.SnapshotUnits;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -28,7 +28,7 @@ import java.util.Optional;
  * Checks that each member's timer runs and has a recent snapshot, and tells why one has failed. A cluster that has yet to get the
  * default timer has no finding.
  */
-public final class TimerCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
+public final class TimerCheck extends NamedCheck implements ClassifyingCheck, NeedsControlPlane {
     /** The program's last words. Those of systemd about the unit have another identifier. */
     private static final Read.Command SAID = Read.passing(
             "journalctl",
@@ -59,12 +59,12 @@ public final class TimerCheck extends NamedCheck implements SymptomCheck, NeedsC
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         return fleet.answering(TimerFiles.members(fleet.cluster())).stream()
                 .map(fleet::seen)
                 .filter(seen -> seen.file(Notes.ETCD_FORMED).exists()) // etcd's own check tells of the others
                 .filter(seen -> isDefined(fleet) || seen.get(TimerFiles.FOLDERS).exists())
-                .flatMap(seen -> finding(seen, fleet).stream().map(finding -> new Symptom(finding, sign(seen, fleet))))
+                .flatMap(seen -> finding(seen, fleet).stream().map(finding -> new Finding(finding, kind(seen, fleet))))
                 .toList();
     }
 
@@ -72,13 +72,13 @@ public final class TimerCheck extends NamedCheck implements SymptomCheck, NeedsC
         return fleet.cluster().maintenance().snapshots().isPresent();
     }
 
-    private static Sign sign(Seen seen, Fleet fleet) {
+    private static Kind kind(Seen seen, Fleet fleet) {
         var every = TimerFiles.wanted(seen.host(), fleet.cluster()).map(SnapshotTimer::every);
         if (!runs(seen, fleet.cluster())
                 || !every.equals(SnapshotUnits.interval(seen.text(TimerFiles.UNITS + TIMER)))) {
-            return Sign.DIFFERS;
+            return Kind.DIFFERS;
         }
-        return lackedQuorum(seen) ? Sign.NEEDS_QUORUM : Sign.NONE;
+        return lackedQuorum(seen) ? Kind.NEEDS_QUORUM : Kind.NONE;
     }
 
     private static boolean hasFailed(Seen seen) {

@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.base;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Diagnostic.Severity;
 import io.kha.Host;
+import io.kha.internal.remedy.Retry;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 

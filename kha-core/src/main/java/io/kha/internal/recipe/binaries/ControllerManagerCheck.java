@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.binaries;
 
-import io.kha.internal.remedy.KeyEdits;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -9,6 +8,7 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
@@ -69,7 +69,9 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                                     server),
                             "Error from server (Forbidden)",
                             server + "/metrics does not refuse an unauthorized client",
-                            KeyEdits.remove("authorization-always-allow-paths from the extraArgs", "kubeadm.extraArgs.controllerManager.authorization-always-allow-paths")
+                            KeyEdits.remove(
+                                            "authorization-always-allow-paths from the extraArgs",
+                                            "kubeadm.extraArgs.controllerManager.authorization-always-allow-paths")
                                     .orAfter(", ", "or ", BINDINGS)));
                 });
         return all;

@@ -4,11 +4,11 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks that every program of a cluster from binaries runs, says that it is well, and starts at boot. */
-public final class UnitsCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
+public final class UnitsCheck extends NamedCheck implements ClassifyingCheck, NeedsControlPlane {
     public UnitsCheck() {
         super("binaries/units", UnitProgram.KUBELET::hosts);
     }
@@ -31,8 +31,8 @@ public final class UnitsCheck extends NamedCheck implements SymptomCheck, NeedsC
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
-        var findings = new ArrayList<Symptom>();
+    public List<Finding> classified(Fleet fleet) {
+        var findings = new ArrayList<Finding>();
         for (var host : fleet.answering(hosts(fleet.cluster()))) {
             for (var program : HostUnit.programs(host, fleet.cluster())) {
                 var unit = fleet.seen(host).unit(program.unit());
@@ -42,7 +42,7 @@ public final class UnitsCheck extends NamedCheck implements SymptomCheck, NeedsC
                     // A unit that keeps failing is activating; one that is inactive was stopped.
                     var follows = (UnitProgram.CONTROL_PLANE.contains(program) || program == UnitProgram.FLANNELD)
                             && (unit.isActive() || unit.active().equals("activating"));
-                    findings.add(new Symptom(
+                    findings.add(new Finding(
                                     error(
                                             fleet,
                                             host.name(),
@@ -55,16 +55,16 @@ public final class UnitsCheck extends NamedCheck implements SymptomCheck, NeedsC
                                                             "or ",
                                                             Remedy.APPLY.as("apply a plan"),
                                                             ", which starts a stopped unit")),
-                                    follows ? Sign.NEEDS_QUORUM : Sign.NONE)
+                                    follows ? Kind.NEEDS_QUORUM : Kind.NONE)
                             .root(program == UnitProgram.KUBELET ? Rank.KUBELET : Rank.COMPONENT));
                 } else if (!unit.enabled().equals("enabled")) {
-                    findings.add(new Symptom(
+                    findings.add(new Finding(
                             warning(
                                     fleet,
                                     host.name(),
                                     program + " would not start at boot",
                                     Remedy.APPLY.as("apply a plan")),
-                            Sign.NONE));
+                            Kind.NONE));
                 }
             }
         }

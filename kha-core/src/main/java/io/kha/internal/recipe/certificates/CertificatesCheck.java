@@ -17,11 +17,11 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.Reported;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks that no certificate of masters, etcd members and kubelets has expired or will expire soon. */
-public final class CertificatesCheck extends NamedCheck implements SymptomCheck {
+public final class CertificatesCheck extends NamedCheck implements ClassifyingCheck {
     static final String ID = "pki/ends";
 
     /** The time before the end of a certificate at which a warning begins. */
@@ -107,11 +107,11 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
-        var findings = new ArrayList<Symptom>();
+    public List<Finding> classified(Fleet fleet) {
+        var findings = new ArrayList<Finding>();
         for (var host : fleet.answering(fleet.cluster().hosts())) {
             stale(host, fleet).ifPresent(findings::add);
-            var found = new ArrayList<Symptom>();
+            var found = new ArrayList<Finding>();
             for (var path : paths(host, fleet.cluster())) {
                 var pem = fleet.seen(host).get(new Read.Certificates(path));
                 if (!pem.isEmpty()) {
@@ -120,7 +120,8 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
             }
             Lists.grouped(
                             found,
-                            it -> List.of(it.finding().severity(), it.finding().remedy()))
+                            it -> List.of(
+                                    it.diagnostic().severity(), it.diagnostic().remedy()))
                     .values()
                     .forEach(alike -> findings.addAll(merged(alike)));
         }
@@ -128,43 +129,42 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
     }
 
     /** One finding for a host's certificates with the same remedy. {@link ExpiredCertificates} merges its own across hosts. */
-    private static List<Symptom> merged(List<Symptom> alike) {
+    private static List<Finding> merged(List<Finding> alike) {
         var first = alike.getFirst();
-        if (alike.size() == 1 || first.is(Sign.EXPIRED)) {
+        if (alike.size() == 1 || first.is(Kind.EXPIRED)) {
             return alike;
         }
-        var details = alike.stream().map(it -> it.finding().what()).toList();
-        var all = first.finding();
-        return List.of(first.with(all.withText(alike.size() + " certificates need to be replaced", details)));
+        var details = alike.stream().map(it -> it.diagnostic().what()).toList();
+        return List.of(first.map(it -> it.withText(alike.size() + " certificates need to be replaced", details)));
     }
 
-    private Optional<Symptom> stale(Host host, Fleet fleet) {
+    private Optional<Finding> stale(Host host, Fleet fleet) {
         var stale = StaleProcesses.of(fleet.seen(host));
         var severity = stale.rejected().isEmpty() ? Severity.WARNING : Severity.ERROR;
         var remedy = Remedies.of("to restart the control plane, ", Remedy.RENEW.run());
         return stale.what()
-                .map(what -> new Symptom(Reported.finding(fleet, severity, ID, host.name(), what, remedy))
+                .map(what -> new Finding(Reported.finding(fleet, severity, ID, host.name(), what, remedy))
                         .root(Rank.CERTIFICATE));
     }
 
-    private Optional<Symptom> find(Host host, String path, String pem, Fleet fleet) {
+    private Optional<Finding> find(Host host, String path, String pem, Fleet fleet) {
         Lifetime life;
         try {
             life = Lifetimes.first(pem);
         } catch (BadPemException e) {
-            return Optional.of(new Symptom(
+            return Optional.of(new Finding(
                     warning(
                             host.name(),
                             "the certificate in " + path + " cannot be read: " + e.getMessage(),
                             "check the file on the host"),
-                    Sign.NONE));
+                    Kind.NONE));
         }
         var ended = !life.end().isAfter(fleet.now());
         if (!ended && life.end().isAfter(fleet.now().plus(soon(life)))) {
             return Optional.empty();
         }
         var renewed = ended && isRenewedByApply(path, fleet.cluster());
-        return Optional.of(new Symptom(
+        return Optional.of(new Finding(
                 Reported.finding(
                         fleet,
                         ended ? Severity.ERROR : Severity.WARNING,
@@ -182,7 +182,7 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
                                                                         .allMatch(fleet::answers)
                                                         ? ". While kha cannot access an etcd member, an apply postpones the renewal as long as it can"
                                                         : "")),
-                renewed ? Sign.EXPIRED : Sign.NONE));
+                renewed ? Kind.EXPIRED : Kind.NONE));
     }
 
     static Remedies renewal(Cluster cluster) {

@@ -6,9 +6,9 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Brief.Rank;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Finding.Rank;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -24,10 +24,10 @@ public final class ExpiredCertificates {
     private final Predicate<Diagnostic> dependent;
 
     /** {@code dependent} tells whether a finding comes from a check that needs a working control plane. */
-    public ExpiredCertificates(List<Symptom> symptoms, Cluster cluster, Predicate<Diagnostic> dependent) {
-        this.expired = symptoms.stream()
-                .filter(symptom -> symptom.is(Sign.EXPIRED))
-                .map(Symptom::finding)
+    public ExpiredCertificates(List<Finding> findings, Cluster cluster, Predicate<Diagnostic> dependent) {
+        this.expired = findings.stream()
+                .filter(finding -> finding.is(Kind.EXPIRED))
+                .map(Finding::listed)
                 .toList();
         this.hosts = expired.stream().map(Diagnostic::host).distinct().toList();
         this.central = Where.mastersAndEtcd(cluster).stream().map(Host::name).anyMatch(hosts::contains);
@@ -39,39 +39,37 @@ public final class ExpiredCertificates {
      * Puts one finding for all expired certificates first. Findings that may follow from them lose their own remedies, which need the API
      * or would replace members of etcd that lack nothing but a certificate.
      */
-    public List<Symptom> explain(List<Symptom> symptoms) {
+    public List<Finding> explain(List<Finding> findings) {
         if (expired.isEmpty()) {
-            return symptoms;
+            return findings;
         }
-        var others = symptoms.stream()
-                .filter(symptom -> !symptom.is(Sign.EXPIRED))
-                .map(symptom -> mayCause(symptom)
-                        ? symptom.helped(
-                                Remedies.of(
+        var others = findings.stream()
+                .filter(finding -> !finding.is(Kind.EXPIRED))
+                .map(finding -> mayCause(finding)
+                        ? finding.map(own -> Remedies.of(
                                         "the cause may be the expired certificates: ",
                                         CertificatesCheck.renewal(cluster),
-                                        Remedy.RETRY.as(" first, then verify again")),
-                                cluster.wording())
-                        : symptom);
+                                        Remedy.RETRY.as(" first, then verify again"))
+                                .to(own, cluster.wording()))
+                        : finding);
         var what = expired.size() == 1 ? expired.getFirst().what() : expired.size() + " certificates have expired";
         var first =
-                symptoms.stream().filter(it -> it.is(Sign.EXPIRED)).findFirst().orElseThrow();
-        var root = new Symptom(merged(), Sign.EXPIRED)
-                .helped(Remedies.of(first.diagnostic()), cluster.wording())
+                findings.stream().filter(it -> it.is(Kind.EXPIRED)).findFirst().orElseThrow();
+        var root = new Finding(Remedies.of(first.listed()).to(merged(), cluster.wording()), Kind.EXPIRED)
                 .root(
                         Rank.CERTIFICATE,
                         hosts,
-                        what,
-                        CertificatesCheck.renewal(cluster).text(cluster.wording()));
+                        Diagnostic.error(
+                                "", what, CertificatesCheck.renewal(cluster).text(cluster.wording())));
         return Stream.concat(Stream.of(root), others).toList();
     }
 
-    public boolean mayCause(Symptom symptom) {
-        return !symptom.is(Sign.EXPIRED)
-                && (central || hosts.contains(symptom.finding().host()))
-                && (dependent.test(symptom.finding())
-                        || (symptom.brief().rank() == Rank.KUBELET
-                                && hosts.contains(symptom.finding().host())));
+    public boolean mayCause(Finding finding) {
+        return !finding.is(Kind.EXPIRED)
+                && (central || hosts.contains(finding.diagnostic().host()))
+                && (dependent.test(finding.diagnostic())
+                        || (finding.rank() == Rank.KUBELET
+                                && hosts.contains(finding.diagnostic().host())));
     }
 
     private Diagnostic merged() {

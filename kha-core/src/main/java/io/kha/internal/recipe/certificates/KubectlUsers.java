@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.certificates;
 
-import io.kha.internal.remedy.KeyEdits;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Settled;
@@ -8,6 +7,7 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
@@ -161,7 +161,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                 if (renewing) {
                     continue; // it must not hold up the cluster's own certificates
                 }
-                return home.isDenied() ? denied(home, seen) : foreign(home, seen);
+                return home.isDenied() ? denied(home, seen, fleet) : foreign(home, seen);
             }
             ops.addAll(home.written(credentials.content(
                     home.user(),
@@ -181,7 +181,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                 return noUser(home, seen, fleet);
             }
             if (home.isDenied()) {
-                return denied(home, seen);
+                return denied(home, seen, fleet);
             }
             if (home.hasFile()
                     && !home.fields().isFor(ours)
@@ -228,21 +228,29 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                 .toList();
     }
 
-    private static Decision noUser(UserHome home, Seen seen) {
-        return Decision.refused(
+    private static Decision noUser(UserHome home, Seen seen, Fleet fleet) {
+        return Reported.refused(
+                fleet,
                 seen.host().name(),
                 "the user " + home.user()
                         + " should get a kubeconfig, but does not exist on the host or has no home directory",
-                Remedies.either("create the user", KeyEdits.remove("the name from the definition's kubectlUsers", "kubeadm.kubectlUsers[" + fleet.cluster().kubeadm().kubectlUsers().indexOf(home.user()) + "]")));
+                Remedies.either("create the user", unlisting(home, fleet)));
     }
 
-    private static Decision denied(UserHome home, Seen seen) {
-        return Decision.refused(
+    private static Remedies unlisting(UserHome home, Fleet fleet) {
+        int index = fleet.cluster().kubeadm().kubectlUsers().indexOf(home.user());
+        return KeyEdits.remove("the name from the definition's kubectlUsers", "kubeadm.kubectlUsers[" + index + "]");
+    }
+
+    private static Decision denied(UserHome home, Seen seen, Fleet fleet) {
+        return Reported.refused(
+                fleet,
                 seen.host().name(),
                 "the user " + home.user() + " cannot read or replace " + home.path()
                         + ", and kha writes it as that user",
-                "make " + home.user() + " the owner of the home directory, of " + home.directory()
-                        + " and of the file; or remove the name from the definition's kubectlUsers");
+                Remedies.of("make " + home.user() + " the owner of the home directory, of " + home.directory()
+                                + " and of the file")
+                        .or("or ", unlisting(home, fleet)));
     }
 
     private static Decision changed(UserHome home, Seen seen, Fleet fleet) {

@@ -7,8 +7,8 @@ import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.step.Fleet;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 
 /** Checks that each kubelet of kubeadm has the right serving certificate and is set to use it, and that the apiservers check it. */
-public final class ServingCertificatesCheck extends NamedCheck implements SymptomCheck {
+public final class ServingCertificatesCheck extends NamedCheck implements ClassifyingCheck {
     private static final Remedies REMEDY = Remedy.APPLY.as("apply a plan");
 
     public ServingCertificatesCheck() {
@@ -24,7 +24,7 @@ public final class ServingCertificatesCheck extends NamedCheck implements Sympto
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         var findings = new ArrayList<Diagnostic>();
         var faults = new HashSet<Diagnostic>();
         for (var node : fleet.answering(ServingCertificate.nodes(fleet.cluster()))) {
@@ -66,6 +66,6 @@ public final class ServingCertificatesCheck extends NamedCheck implements Sympto
                         REMEDY));
             }
         }
-        return Symptom.differences(findings, it -> !faults.contains(it));
+        return Finding.differences(findings, it -> !faults.contains(it));
     }
 }

@@ -5,9 +5,8 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.step.Brief;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.step.Scope;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reports the files of nodes that are missing, edited by hand, or not in force. */
-public final class DriftCheck extends NamedCheck implements SymptomCheck {
+public final class DriftCheck extends NamedCheck implements ClassifyingCheck {
     private final OwnFiles own;
     private final boolean withEdits;
 
@@ -63,8 +62,8 @@ public final class DriftCheck extends NamedCheck implements SymptomCheck {
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
-        var found = new ArrayList<Symptom>();
+    public List<Finding> classified(Fleet fleet) {
+        var found = new ArrayList<Finding>();
         for (var host : fleet.answering(hosts(fleet.cluster()))) {
             var seen = fleet.seen(host);
             if (!Where.isNode(fleet.cluster(), host)
@@ -72,7 +71,7 @@ public final class DriftCheck extends NamedCheck implements SymptomCheck {
                     || ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
                 comparisons(host, fleet.cluster()).stream()
                         .flatMap(each -> each.drift(seen, fleet).stream().filter(drift -> reports(each, drift)))
-                        .forEach(drift -> found.add(symptom(fleet, host.name(), drift)));
+                        .forEach(drift -> found.add(classified(fleet, host.name(), drift)));
             }
         }
         return found;
@@ -82,10 +81,10 @@ public final class DriftCheck extends NamedCheck implements SymptomCheck {
         return withEdits || !(comparison instanceof EditsByHand) || drift.kind() != Drift.Kind.EDITED;
     }
 
-    private Symptom symptom(Fleet fleet, String host, Drift drift) {
-        var sign = drift.kind() == Drift.Kind.LOST ? Symptom.Sign.LOST_FILE : Symptom.Sign.NONE;
+    private Finding classified(Fleet fleet, String host, Drift drift) {
+        var kind = drift.kind() == Drift.Kind.LOST ? Finding.Kind.LOST_FILE : Finding.Kind.NONE;
         return drift.kind() == Drift.Kind.BROKEN || drift.kind() == Drift.Kind.LOST
-                ? new Symptom(error(fleet, host, drift.sentence(), drift.remedy()), sign).root(Brief.Rank.SETTING)
-                : new Symptom(warning(fleet, host, drift.sentence(), drift.remedy()), Symptom.Sign.DIFFERS);
+                ? new Finding(error(fleet, host, drift.sentence(), drift.remedy()), kind).root(Finding.Rank.SETTING)
+                : new Finding(warning(fleet, host, drift.sentence(), drift.remedy()), Finding.Kind.DIFFERS);
     }
 }

@@ -18,8 +18,8 @@ import io.kha.internal.recipe.settings.KubeProxyEdits;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.KubeadmSettings;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
 import io.kha.step.Fleet;
@@ -35,7 +35,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /** Puts the edits that {@link DriftCheck} reports into a definition. It is a check, so that the engine reads what it asks for. */
-public final class EditsImport extends NamedCheck implements SymptomCheck {
+public final class EditsImport extends NamedCheck implements ClassifyingCheck {
     /** A definition with its warnings, which also say what it lacks of the cluster. */
     public record Result(Cluster cluster, List<Diagnostic> warnings) {}
 
@@ -64,7 +64,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         // A silent host may have other values, and only the ConfigMap tells etcd's edits. Both throw.
         if (managed) {
             fleet.seen(Fleet.API).get(ApiLists.KUBEADM_CONFIG);

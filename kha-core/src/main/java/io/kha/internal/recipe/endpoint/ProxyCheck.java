@@ -8,10 +8,10 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.NginxConfig;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -21,7 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 
 /** Checks that the proxy of every node runs, and that it knows the definition's masters and no others. */
-public final class ProxyCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
+public final class ProxyCheck extends NamedCheck implements ClassifyingCheck, NeedsControlPlane {
     public ProxyCheck() {
         super(StepId.ENDPOINT_PROXY.id(), ProxyCheck::nodes);
     }
@@ -37,7 +37,7 @@ public final class ProxyCheck extends NamedCheck implements SymptomCheck, NeedsC
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         var cluster = fleet.cluster();
         var masters = cluster.masters().stream().map(Host::address).sorted().toList();
         var findings = new ArrayList<Diagnostic>();
@@ -61,7 +61,7 @@ public final class ProxyCheck extends NamedCheck implements SymptomCheck, NeedsC
                         Remedy.APPLY.as("apply a plan")));
             }
         }
-        return Symptom.differences(findings, it -> outdated.contains(it.host()));
+        return Finding.differences(findings, it -> outdated.contains(it.host()));
     }
 
     @Override

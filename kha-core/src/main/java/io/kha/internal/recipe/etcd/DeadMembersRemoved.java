@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Host;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.model.ReadyWorkloads;
@@ -16,6 +15,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.InternalRead;

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -21,11 +20,12 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.remedy.Retry;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -43,7 +43,7 @@ import java.util.TreeMap;
  * Checks that every member is healthy, that all have the same leader, and that etcd has no other members and no alarms. Reports how
  * close etcd is to losing its quorum.
  */
-public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
+public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, NeedsControlPlane {
     static final String ID = "etcd/health";
 
     public EtcdCheck() {
@@ -61,24 +61,24 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         if (isBare(fleet)) {
-            return List.of(new Symptom(
+            return List.of(new Finding(
                             error(
                                     fleet,
                                     "",
                                     "the cluster has not been built: no host has etcd's data or is a node",
                                     Remedy.APPLY.as("apply a plan first")),
-                            Sign.UNBUILT)
+                            Kind.UNBUILT)
                     .root(Rank.OPERATION));
         }
         var divided = EtcdUndivided.refusal(fleet);
         if (divided.isPresent()) { // what they say of leaders and of each other would only mislead
-            return List.of(new Symptom(IdentityCheck.finding(ID, divided.get(), fleet)));
+            return List.of(new Finding(IdentityCheck.finding(ID, divided.get(), fleet)));
         }
         var findings = new ArrayList<Diagnostic>();
         var dataless = new ArrayList<Diagnostic>();
-        var signs = new HashMap<Diagnostic, Sign>();
+        var kinds = new HashMap<Diagnostic, Kind>();
         boolean otherData = false;
         Set<String> leaders = new HashSet<>();
         int healthy = 0;
@@ -91,7 +91,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             if (!members.contains(host)) {
                 findings.add(
                         error(fleet, host.name(), "the host has not joined etcd yet", Remedy.APPLY.as("apply a plan")));
-                signs.put(findings.getLast(), Sign.DIFFERS);
+                kinds.put(findings.getLast(), Kind.DIFFERS);
                 continue;
             }
             var seen = fleet.seen(host);
@@ -105,7 +105,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             var removed = EtcdDataChecked.removed(seen, fleet);
             if (removed.isPresent()) {
                 findings.add(IdentityCheck.finding(ID, removed.get(), fleet));
-                signs.put(findings.getLast(), Sign.REMOVED_MEMBER);
+                kinds.put(findings.getLast(), Kind.REMOVED_MEMBER);
                 members.remove(host);
                 continue;
             }
@@ -114,7 +114,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             if (!unknown.isEmpty()) {
                 strangers.putAll(unknown);
                 findings.add(strangers(host, member.membership(seen), fleet));
-                signs.put(findings.getLast(), Sign.DIFFERS);
+                kinds.put(findings.getLast(), Kind.DIFFERS);
             }
             var health = seen.get(member.healthRead());
             var status = EtcdStatus.of(seen.get(member.statusRead()));
@@ -131,11 +131,12 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                             "make a backup and restore it, which gives all members a new raft state")));
             if (RaftSnapshot.isUnreadable(member, status, seen)) {
                 findings.add(
-                        Retry.now(warning(
-                                host.name(),
-                                "the newest raft snapshot in " + member.data()
-                                        + "/snap cannot be read, so the voting etcd members that it lists were not checked",
-                                "verify again, since etcd may have been writing it; if the warning stays, check the host's disk")));
+                        Retry.now(
+                                warning(
+                                        host.name(),
+                                        "the newest raft snapshot in " + member.data()
+                                                + "/snap cannot be read, so the voting etcd members that it lists were not checked",
+                                        "verify again, since etcd may have been writing it; if the warning stays, check the host's disk")));
             }
             for (var stranger : EtcdPart.ofUnread(host, fleet).entrySet()) {
                 if (seen.get(stranger.getValue()).ok()) {
@@ -174,10 +175,10 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                     "verify again; if the error stays, check the network between the members")));
         }
         findings.addAll(alarms.findings(ID, fleet));
-        var symptoms = new ArrayList<Symptom>();
+        var classified = new ArrayList<Finding>();
         for (var finding : findings) {
-            var it = new Symptom(finding, signs.getOrDefault(finding, Sign.NONE));
-            symptoms.add(it.is(Sign.DIFFERS) ? it : ranked(it, unhealthy.containsKey(finding.host()), fleet));
+            var it = new Finding(finding, kinds.getOrDefault(finding, Kind.NONE));
+            classified.add(it.is(Kind.DIFFERS) ? it : ranked(it, unhealthy.containsKey(finding.host()), fleet));
         }
         if (healthy > 0 || !otherData) {
             var silent = Repairs.away(members, fleet);
@@ -192,14 +193,14 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             boolean onlyStarting = !starting.isEmpty() && healthy + starting.size() == members.size();
             margin(healthy + healthyUnread, members.size() + strangers.size())
                     .map(what -> lost
-                            ? new NoQuorum(fleet, dataless, unhealthy, starting).symptom(what)
-                            : new Symptom(
+                            ? new NoQuorum(fleet, dataless, unhealthy, starting).classified(what)
+                            : new Finding(
                                     onlyStarting
                                             ? error(fleet, host, what, StartingMember.WAIT)
                                             : error(host, what, "repair the unhealthy etcd members first")))
-                    .ifPresent(symptoms::add);
+                    .ifPresent(classified::add);
         }
-        return List.copyOf(symptoms);
+        return List.copyOf(classified);
     }
 
     private Diagnostic unhealthy(String host, String cause, Fleet fleet) {
@@ -238,17 +239,20 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
         return StartFault.ofMember(fleet.seen(fleet.cluster().host(member)), fleet);
     }
 
-    private static Symptom ranked(Symptom found, boolean down, Fleet fleet) {
-        var finding = found.finding();
-        var symptom = found.root(Rank.COMPONENT);
+    private static Finding ranked(Finding found, boolean down, Fleet fleet) {
+        var finding = found.diagnostic();
+        var each = found.root(Rank.COMPONENT);
         return down && !StartingMember.isOn(finding.host(), fleet)
                 ? fault(finding.host(), fleet)
-                        .map(it -> symptom.root(
+                        .map(it -> each.root(
                                 Rank.COMPONENT,
-                                it.cause(),
-                                it.next(finding.host()).text(fleet.cluster().wording())))
-                        .orElse(symptom)
-                : symptom;
+                                it.cause()
+                                        .withRemedies(
+                                                it.next(finding.host())
+                                                        .text(fleet.cluster().wording()),
+                                                List.of())))
+                        .orElse(each)
+                : each;
     }
 
     /** The definition's members without those that have yet to join. Without a quorum etcd has no list, and their disks tell. */

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.internal.remedy.KeyEdits;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Version;
@@ -12,6 +11,7 @@ import io.kha.internal.recipe.etcdmember.EtcdVersions;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.step.NamedStep;
@@ -135,7 +135,11 @@ public final class EtcdFlagsKnown extends NamedStep {
                                                             .extraArgs()
                                                             .keySet()
                                                             .containsAll(gone)
-                                                    ? KeyEdits.removeAll("them from etcd's extraArgs. After the upgrade, add the new forms that `etcd --help` lists", gone.stream().map("extraArgs."::concat).toArray(String[]::new))
+                                                    ? KeyEdits.removeAll(
+                                                            "them from etcd's extraArgs. After the upgrade, add the new forms that `etcd --help` lists",
+                                                            gone.stream()
+                                                                    .map("extraArgs."::concat)
+                                                                    .toArray(String[]::new))
                                                     : "a flanneld before 0.18 needs enable-v2: use etcd 3.5, or a later flanneld")));
         });
     }

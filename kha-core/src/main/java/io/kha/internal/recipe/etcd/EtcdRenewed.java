@@ -1,12 +1,11 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;

@@ -7,9 +7,9 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Checks that every apiserver knows all etcd members. kubeadm writes the list when it makes the master, so later members are missing. */
-public final class EtcdServersCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
+public final class EtcdServersCheck extends NamedCheck implements ClassifyingCheck, NeedsControlPlane {
     private static final Pattern SERVERS = Pattern.compile("(?m)^\\s*- --etcd-servers=(\\S+)\\s*$");
 
     public EtcdServersCheck() {
@@ -26,7 +26,7 @@ public final class EtcdServersCheck extends NamedCheck implements SymptomCheck, 
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         var findings = new ArrayList<Diagnostic>();
         for (var master : fleet.answering(hosts(fleet.cluster()))) {
             var servers = servers(fleet.seen(master));
@@ -44,7 +44,7 @@ public final class EtcdServersCheck extends NamedCheck implements SymptomCheck, 
                         Remedy.APPLY.as("apply a plan, which updates the apiservers one at a time")));
             }
         }
-        return Symptom.differences(findings);
+        return Finding.differences(findings);
     }
 
     /** The members that a master's apiserver uses; none if the master has no apiserver. */

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.internal.remedy.Retry;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Cluster;
@@ -14,6 +13,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Advice;

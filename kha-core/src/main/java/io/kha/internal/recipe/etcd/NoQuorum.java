@@ -12,10 +12,11 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.Reported;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -32,21 +33,19 @@ import java.util.Map;
 record NoQuorum(Fleet fleet, List<Diagnostic> dataless, Map<String, String> unhealthy, List<String> starting) {
     private static final String STARTING = "etcd is still starting after a boot";
 
-    Symptom symptom(String margin) {
+    Finding classified(String margin) {
         var unread = SurvivingMembers.readFirst(fleet);
         var headline = unread.isPresent()
                 ? "no etcd member that kha could read has a quorum"
                 : "the API is down because etcd has no quorum";
-        var finding = Diagnostic.finding(Diagnostic.Severity.ERROR, EtcdCheck.ID, "", "", "");
-        var lost = new Symptom(finding, Sign.NO_QUORUM)
-                .with(remedies()
-                        .error(ErrorCode.ETCD_QUORUM, fleet.cluster().wording(), "", headline, details(margin)));
+        var finding = remedies().error(ErrorCode.ETCD_QUORUM, fleet.cluster().wording(), "", headline, details(margin));
+        var lost = new Finding(finding.withCheck(EtcdCheck.ID), Kind.NO_QUORUM);
         if (unread.isPresent() && fleet.answering(fleet.cluster().etcdMembers()).isEmpty()) {
             var what = "etcd's state is unknown, because no etcd host could be read";
-            return new Symptom(
-                            Reported.finding(fleet, finding.severity(), finding.check(), "", what, unread.get()),
-                            Sign.NO_QUORUM)
-                    .coded(ErrorCode.ETCD_PROBLEM)
+            return new Finding(
+                            Reported.finding(fleet, finding.severity(), EtcdCheck.ID, "", what, unread.get())
+                                    .withCode(ErrorCode.ETCD_PROBLEM),
+                            Kind.NO_QUORUM)
                     .root(Rank.COMPONENT);
         }
         return withCause(lost);
@@ -63,10 +62,11 @@ record NoQuorum(Fleet fleet, List<Diagnostic> dataless, Map<String, String> unhe
     }
 
     /** Says in short why the quorum is lost. */
-    private Symptom withCause(Symptom lost) {
+    private Finding withCause(Finding lost) {
         var cluster = fleet.cluster();
         if (isComing()) {
-            return lost.root(Rank.QUORUM, starting, STARTING, StartingMember.WAIT, cluster.wording());
+            return lost.root(
+                    Rank.QUORUM, starting, StartingMember.WAIT.to(Diagnostics.of(STARTING), cluster.wording()));
         }
         var faults = StartFault.ofMembers(fleet);
         if (!faults.isEmpty() && SurvivingMembers.areEnough(fleet)) {
@@ -80,14 +80,16 @@ record NoQuorum(Fleet fleet, List<Diagnostic> dataless, Map<String, String> unhe
                     ? Remedies.of("apply, naming the dead hosts as absent: ", Remedy.PLAN_ABSENT)
                             .on(Repairs.away(cluster.hosts(), fleet))
                     : fault.next(first.getValue());
-            return lost.root(Rank.QUORUM, first.getValue(), fault.cause(), next, cluster.wording());
+            return lost.root(Rank.QUORUM, first.getValue(), next.to(fault.cause(), cluster.wording()));
         }
         if (!dataless.isEmpty()) {
             return lost.root(
                     Rank.QUORUM,
                     dataless.stream().map(Diagnostic::host).toList(),
-                    "etcd's data is not in " + cluster.etcd().dataDir(),
-                    "run `lsblk` there, and mount etcd's disk; if the data is lost, see below");
+                    Diagnostic.error(
+                            "",
+                            "etcd's data is not in " + cluster.etcd().dataDir(),
+                            "run `lsblk` there, and mount etcd's disk; if the data is lost, see below"));
         }
         var silent = Repairs.away(cluster.etcdMembers(), fleet).stream()
                 .map(Host::name)
@@ -99,24 +101,25 @@ record NoQuorum(Fleet fleet, List<Diagnostic> dataless, Map<String, String> unhe
         }
         if (isMostlyBare()) {
             var what = "etcd's data is not in " + cluster.etcd().dataDir() + ", so etcd has no quorum";
-            return lost.root(Rank.QUORUM, bare(), what, "see below");
+            return lost.root(Rank.QUORUM, bare(), Diagnostic.error("", what, "see below"));
         }
         int needed = cluster.etcdMembers().size() / 2 + 1 - survivors.size();
         var enough = needed > 0 && needed < silent.size() ? "at least " + needed + " of " : "";
         return SurvivingMembers.areEnough(fleet)
                 ? lost.root(
                         Rank.QUORUM,
-                        lost.brief().hosts(),
-                        "the API is down because etcd's members form no quorum, although they have their data",
+                        lost.summary().hosts(),
                         Remedy.APPLY
                                 .run()
                                 .and(" to start stopped members")
-                                .or("if they run, check the network between them"),
-                        cluster.wording())
+                                .or("if they run, check the network between them")
+                                .to(
+                                        Diagnostics.of(
+                                                "the API is down because etcd's members form no quorum, although they have their data"),
+                                        cluster.wording()))
                 : lost.root(
                         Rank.QUORUM,
                         silent,
-                        "no answer, so etcd has no quorum and the API is down",
                         Remedy.REACH
                                 .of(enough + String.join(", ", silent))
                                 .on(silent)
@@ -125,8 +128,10 @@ record NoQuorum(Fleet fleet, List<Diagnostic> dataless, Map<String, String> unhe
                                         SurvivingMembers.cannotBeSaved(fleet)
                                                 ? "see below"
                                                 : Remedies.of(
-                                                        "begin with ", Remedy.BACKUP_FROM.of(survivors.getFirst()))),
-                        cluster.wording());
+                                                        "begin with ", Remedy.BACKUP_FROM.of(survivors.getFirst())))
+                                .to(
+                                        Diagnostics.of("no answer, so etcd has no quorum and the API is down"),
+                                        cluster.wording()));
     }
 
     /** The members whose hosts have neither data nor kha's note of it, as after a reinstallation. */

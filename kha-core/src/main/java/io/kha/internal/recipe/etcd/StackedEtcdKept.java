@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
@@ -13,6 +12,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Reported;

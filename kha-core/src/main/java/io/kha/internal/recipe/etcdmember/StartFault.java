@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.logs.LastErrors;
 import io.kha.internal.nodes.Runtimes;
@@ -13,9 +14,9 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
-import io.kha.internal.step.Brief.Cause;
-import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  *
  * @param byHand the way out that needs no plan
  */
-public record StartFault(Rank rank, Cause cause, Remedies byHand, Cure cure) {
+public record StartFault(Rank rank, Diagnostic cause, Remedies byHand, Cure cure) {
     public static final String FREE_SPACE =
             "free space there. `du -xh DIRECTORY | sort -h | tail` shows what uses the space";
 
@@ -58,11 +59,11 @@ public record StartFault(Rank rank, Cause cause, Remedies byHand, Cure cure) {
     }
 
     private StartFault(Rank rank, String what, Remedies byHand, Cure cure) {
-        this(rank, new Cause(what, ""), byHand, cure);
+        this(rank, Diagnostics.of(what), byHand, cure);
     }
 
     public String what() {
-        return cause.text();
+        return cause.what();
     }
 
     /** What to do first. */
@@ -99,7 +100,10 @@ public record StartFault(Rank rank, Cause cause, Remedies byHand, Cure cure) {
                         Cure.APPLY));
             case "activating", "failed" ->
                 Optional.of(new StartFault(
-                        rank, new Cause(name + " fails to start", lastWords(seen, name)), readLog(name), Cure.BY_HAND));
+                        rank,
+                        Diagnostics.of(name + " fails to start").withDetail(": ", lastWords(seen, name)),
+                        readLog(name),
+                        Cure.BY_HAND));
             default -> Optional.empty();
         };
     }
@@ -227,11 +231,14 @@ public record StartFault(Rank rank, Cause cause, Remedies byHand, Cure cure) {
         var runtime = cluster.runtime().toString();
         return logs.whyNotStarted("etcd")
                 .map(why -> new StartFault(
-                        Rank.RUNTIME, new Cause(runtime + " cannot start etcd", why), readLog(runtime), Cure.BY_HAND))
+                        Rank.RUNTIME,
+                        Diagnostics.of(runtime + " cannot start etcd").withDetail(": ", why),
+                        readLog(runtime),
+                        Cure.BY_HAND))
                 .or(() -> logs.whyEnded("etcd")
                         .map(why -> new StartFault(
                                 Rank.COMPONENT,
-                                new Cause("etcd exits", why),
+                                Diagnostics.of("etcd exits").withDetail(": ", why),
                                 Remedies.manual("fix that error. ")
                                         .and(Remedy.DIAGNOSE.mention(), " collects the whole log"),
                                 NOT_THE_DATA.matcher(why).find() ? Cure.BY_HAND : Cure.UNKNOWN)));

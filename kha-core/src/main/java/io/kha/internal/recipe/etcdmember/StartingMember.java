@@ -1,10 +1,10 @@
 package io.kha.internal.recipe.etcdmember;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.EtcdUnit;
-import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.util.Matches;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;

@@ -1,15 +1,15 @@
 package io.kha.internal.recipe.foreign;
 
-import io.kha.internal.step.Reported;
-import io.kha.internal.remedy.Remedies;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -44,9 +44,15 @@ public final class CertificatesLinked extends FixedReadsStep implements Maintena
             return Decision.satisfied();
         }
         if (usual.exists()) {
-            return Reported.refused(fleet, seen.host().name(), USUAL.path() + " is not a link to the definition's certificatesDir " + folder,
+            return Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    USUAL.path() + " is not a link to the definition's certificatesDir " + folder,
                     seen.get(Roles.KUBELET).exists()
-                            ? Remedies.remove("kubeadm.certificatesDir").as("remove certificatesDir from the definition, because it cannot be added or changed in a running cluster") : Remedies.manual("remove " + USUAL.path() + " from the host, if nobody needs it"));
+                            ? Remedies.remove("kubeadm.certificatesDir")
+                                    .as(
+                                            "remove certificatesDir from the definition, because it cannot be added or changed in a running cluster")
+                            : Remedies.manual("remove " + USUAL.path() + " from the host, if nobody needs it"));
         }
         var link = new FileState(FileState.Kind.LINK, "0777", NeededOps.ROOT, 0, folder, null, null);
         return Decision.change(

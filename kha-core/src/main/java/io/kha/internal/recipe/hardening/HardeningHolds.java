@@ -13,8 +13,8 @@ import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Names the flags, fields, modes and owners of a hardened cluster that fail the benchmark. */
-public final class HardeningHolds extends NamedCheck implements SymptomCheck {
+public final class HardeningHolds extends NamedCheck implements ClassifyingCheck {
     private static final Remedies APPLY = Remedy.APPLY.as("apply a plan");
     private static final Read.Command FOREIGN_KEYS = Drift.notOwnedBy("root", PkiFiles.FOLDER);
 
@@ -44,12 +44,12 @@ public final class HardeningHolds extends NamedCheck implements SymptomCheck {
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         var cluster = fleet.cluster();
-        var findings = new ArrayList<Symptom>();
+        var findings = new ArrayList<Finding>();
         // The definition itself may go against the benchmark, so not every finding is a difference.
-        Consumer<Diagnostic> fault = it -> findings.add(new Symptom(it));
-        Consumer<Diagnostic> difference = it -> findings.add(new Symptom(it, Symptom.Sign.DIFFERS));
+        Consumer<Diagnostic> fault = it -> findings.add(new Finding(it));
+        Consumer<Diagnostic> difference = it -> findings.add(new Finding(it, Finding.Kind.DIFFERS));
         for (var host : fleet.answering(hosts(cluster))) {
             var seen = fleet.seen(host);
             if (Where.isNode(cluster, host) && !Roles.isNode(seen)) {

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.hardening;
 
-import io.kha.internal.remedy.Retry;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Addon;
@@ -13,6 +12,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Reported;

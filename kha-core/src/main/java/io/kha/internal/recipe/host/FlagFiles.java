@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.host;
 
-import io.kha.internal.remedy.KeyEdits;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -10,6 +9,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -49,12 +49,13 @@ public final class FlagFiles {
         }
 
         /** The flag's key in the definition. Any pool may give it to the kubelet instead. */
-String key(Cluster cluster) {
-var ofAll = "kubeadm.extraArgs." + component.name().toLowerCase(Locale.ROOT);
-return (cluster.kubeadm().extraArgs(component).containsKey(flag) ? ofAll : "pools.*.kubeletArgs") + "." + flag;
-}
+        String key(Cluster cluster) {
+            var ofAll = "kubeadm.extraArgs." + component.name().toLowerCase(Locale.ROOT);
+            return (cluster.kubeadm().extraArgs(component).containsKey(flag) ? ofAll : "pools.*.kubeletArgs") + "."
+                    + flag;
+        }
 
-String words() {
+        String words() {
             return program() + "'s flag " + flag + " names " + path;
         }
     }
@@ -116,8 +117,13 @@ String words() {
                         file.words() + ", but its pod does not see that file of the host",
                         Remedies.of("mount the file into the pod with ", Remedy.EXTRA_VOLUMES)));
             } else if (path != null && !seen.get(Read.file(path)).exists() && !coming.test(path)) {
-                problems.add(Reported.error(fleet, seen.host().name(), file.words() + ", but the host has no " + (path.equals(file.path()) ? "such file" : path),
-                        Remedies.either("put the file on the host", KeyEdits.remove("the flag from the definition", file.key(fleet.cluster())))));
+                problems.add(Reported.error(
+                        fleet,
+                        seen.host().name(),
+                        file.words() + ", but the host has no " + (path.equals(file.path()) ? "such file" : path),
+                        Remedies.either(
+                                "put the file on the host",
+                                KeyEdits.remove("the flag from the definition", file.key(fleet.cluster())))));
             }
         }
         return problems;

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.host;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -9,6 +8,7 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;

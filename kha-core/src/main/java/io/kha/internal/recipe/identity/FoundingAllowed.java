@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.identity;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -8,6 +7,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Reported;

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.identity;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Cni;
 import io.kha.Host;
 import io.kha.internal.model.NetworkAddons;
@@ -11,6 +10,7 @@ import io.kha.internal.recipe.state.KnownNetworks;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.shell.Words;

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.kubeadm;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.PlannedStep;
@@ -21,6 +20,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;

@@ -10,12 +10,12 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.PlannedFleet;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.CommandAnswer;
@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Checks that Docker's bridge on every node has the subnet that etcd has for the node, to which the other nodes route. */
-public final class FlannelLeasesCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
+public final class FlannelLeasesCheck extends NamedCheck implements ClassifyingCheck, NeedsControlPlane {
     private static final String LEASES = Flanneld.PREFIX + "/subnets";
 
     /** A key and the host in its value, in the output of either API. */
@@ -50,7 +50,7 @@ public final class FlannelLeasesCheck extends NamedCheck implements SymptomCheck
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         var cluster = fleet.cluster();
         if (!Flanneld.isUsed(cluster)) {
             return List.of();
@@ -60,12 +60,12 @@ public final class FlannelLeasesCheck extends NamedCheck implements SymptomCheck
                 .filter(CommandAnswer::ok)
                 .findFirst();
         if (told.isEmpty()) {
-            return List.of(new Symptom(
+            return List.of(new Finding(
                     error(
                             "",
                             "no etcd member lists " + LEASES,
                             "make etcd healthy, then restart flanneld on the nodes"),
-                    Sign.NEEDS_QUORUM));
+                    Kind.NEEDS_QUORUM));
         }
         var leases = LEASE.matcher(told.get().out())
                 .results()
@@ -92,6 +92,6 @@ public final class FlannelLeasesCheck extends NamedCheck implements SymptomCheck
                                 Remedy.APPLY.as("apply a plan"))));
             }
         }
-        return findings.stream().map(Symptom::new).toList();
+        return findings.stream().map(Finding::new).toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.network;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.recipe.base.HostAddresses;
@@ -9,6 +8,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.ApiserverProxy;
 import io.kha.internal.render.TokenIssuer;
 import io.kha.internal.step.NamedStep;

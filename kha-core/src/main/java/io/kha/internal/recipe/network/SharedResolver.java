@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.network;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -10,6 +9,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;

@@ -11,9 +11,9 @@ import io.kha.internal.recipe.host.Swap;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Brief.Rank;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reports a kubelet or a runtime that does not run, and the two most frequent reasons: swap, and another cgroup driver than the runtime's. */
-public final class KubeletCheck extends NamedCheck implements SymptomCheck {
+public final class KubeletCheck extends NamedCheck implements ClassifyingCheck {
     public KubeletCheck() {
         super("kubelet/starts", Where::nodes);
     }
@@ -39,8 +39,8 @@ public final class KubeletCheck extends NamedCheck implements SymptomCheck {
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
-        var findings = new ArrayList<Symptom>();
+    public List<Finding> classified(Fleet fleet) {
+        var findings = new ArrayList<Finding>();
         for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
             var seen = fleet.seen(node);
             if (!seen.get(Roles.KUBELET).exists()) {
@@ -56,7 +56,7 @@ public final class KubeletCheck extends NamedCheck implements SymptomCheck {
                         Remedy.APPLY.as("apply a plan, which turns swap off")));
             }
             KubeletDriver.other(seen, fleet.cluster()).ifPresent(own -> settings.add(driver(seen, own, fleet)));
-            settings.forEach(it -> findings.add(new Symptom(it).root(Rank.SETTING)));
+            settings.forEach(it -> findings.add(new Finding(it).root(Rank.SETTING)));
             if (settings.isEmpty() && !isHeldBack(seen, fleet)) {
                 stopped(seen, fleet.cluster()).ifPresent(findings::add);
             }
@@ -71,12 +71,12 @@ public final class KubeletCheck extends NamedCheck implements SymptomCheck {
     }
 
     /** In a cluster from binaries, the check of all units reports the kubelet. */
-    private Optional<Symptom> stopped(Seen seen, Cluster cluster) {
+    private Optional<Finding> stopped(Seen seen, Cluster cluster) {
         var fault =
                 cluster.binaries().isEmpty() ? StartFault.ofNode(seen, cluster) : StartFault.ofRuntime(seen, cluster);
-        return fault.map(it -> new Symptom(error(seen.host().name(), it.what(), ""))
-                .helped(it.next(seen.host()), cluster.wording())
-                .root(it.rank(), it.cause(), it.next(seen.host()).text(cluster.wording())));
+        return fault.map(it -> new Finding(
+                        it.next(seen.host()).to(error(seen.host().name(), it.what(), ""), cluster.wording()))
+                .root(it.rank(), it.cause().withRemedies(it.next(seen.host()).text(cluster.wording()), List.of())));
     }
 
     private Diagnostic driver(Seen seen, String own, Fleet fleet) {

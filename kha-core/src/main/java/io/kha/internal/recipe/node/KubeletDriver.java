@@ -107,7 +107,11 @@ public final class KubeletDriver extends NamedStep {
                                 + (docker ? "the kubelet would not start" : "new pods would fail"),
                         remedy(driver, cluster)
                                 .on(seen.host())
-                                .or(Remedies.of("or remove the driver from the definition", Remedies.remove("kubeadm.kubelet.cgroupDriver"), Remedies.remove("kubeadm.extraArgs.kubelet.cgroup-driver")).when(defined.isPresent()))));
+                                .or(Remedies.of(
+                                                "or remove the driver from the definition",
+                                                Remedies.remove("kubeadm.kubelet.cgroupDriver"),
+                                                Remedies.remove("kubeadm.extraArgs.kubelet.cgroup-driver"))
+                                        .when(defined.isPresent()))));
     }
 
     @Override

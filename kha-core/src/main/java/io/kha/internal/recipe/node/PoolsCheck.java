@@ -11,9 +11,9 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** {@code nodes/pools}: nodes have the definition's labels and taints, and kubelets say that they run with their pool's fields. */
-public final class PoolsCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
+public final class PoolsCheck extends NamedCheck implements ClassifyingCheck, NeedsControlPlane {
     private static final String DURATION = "([0-9]+(\\.[0-9]+)?(h|ms|m|s|us|µs|ns))+";
 
     public PoolsCheck() {
@@ -55,7 +55,7 @@ public final class PoolsCheck extends NamedCheck implements SymptomCheck, NeedsC
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         var cluster = fleet.cluster();
         if (hosts(cluster).isEmpty()) {
             return List.of();
@@ -76,7 +76,7 @@ public final class PoolsCheck extends NamedCheck implements SymptomCheck, NeedsC
             }
         }
         asked(fleet).forEach(host -> fields(host, fleet, findings));
-        return Symptom.differences(findings, it -> it.severity() == Diagnostic.Severity.ERROR);
+        return Finding.differences(findings, it -> it.severity() == Diagnostic.Severity.ERROR);
     }
 
     private void fields(Host host, Fleet fleet, List<Diagnostic> findings) {

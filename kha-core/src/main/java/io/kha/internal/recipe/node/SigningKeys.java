@@ -60,7 +60,8 @@ public final class SigningKeys extends NamedCheck {
         }
 
         static Optional<Key> of(String place, String text, String remedy) {
-            return KeyExpiry.of(text).map(end -> new Key(place, end, Remedies.manual(remedy).and(Remedy.APPLY.as(""))));
+            return KeyExpiry.of(text)
+                    .map(end -> new Key(place, end, Remedies.manual(remedy).and(Remedy.APPLY.as(""))));
         }
 
         /** Keys may be binary, and only a secret is read as bytes. */

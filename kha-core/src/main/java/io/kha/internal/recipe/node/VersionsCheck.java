@@ -12,8 +12,8 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Compares the version of each control plane with the definition's. Kubelets do not tell, because they are upgraded later. */
-public final class VersionsCheck extends NamedCheck implements SymptomCheck {
+public final class VersionsCheck extends NamedCheck implements ClassifyingCheck {
     public VersionsCheck() {
         // The remedy for a lost quorum needs the other running settings too.
         super("control-plane/version", Cluster::masters, RunningSettings.reads());
@@ -71,7 +71,7 @@ public final class VersionsCheck extends NamedCheck implements SymptomCheck {
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         var wanted = fleet.cluster().kubernetes();
         boolean old = running(fleet).values().stream().anyMatch(it -> it.minor() > wanted.minor());
         return running(fleet).entrySet().stream()
@@ -81,7 +81,7 @@ public final class VersionsCheck extends NamedCheck implements SymptomCheck {
                         has.getKey().name(),
                         "the control plane has Kubernetes " + has.getValue() + ", but the definition has " + wanted,
                         remedy(fleet)))
-                .map(it -> new Symptom(it, old ? Symptom.Sign.OLD_DEFINITION : Symptom.Sign.DIFFERS))
+                .map(it -> new Finding(it, old ? Finding.Kind.OLD_DEFINITION : Finding.Kind.DIFFERS))
                 .toList();
     }
 }

@@ -8,14 +8,14 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -23,7 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Refuses other plans while a restore is under way: they would start members with data of two different times. Tells verify and backups too. */
-public final class RestoreFinished extends FixedReadsStep implements MaintenanceStep, SymptomCheck, NeedsControlPlane {
+public final class RestoreFinished extends FixedReadsStep
+        implements MaintenanceStep, ClassifyingCheck, NeedsControlPlane {
     public RestoreFinished() {
         super(StepId.ETCD_WHOLE, "no restore is under way", RestoreProgress.READS);
     }
@@ -39,11 +40,11 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         return problem(fleet).stream()
                 .map(found ->
                         Reported.finding(fleet, Diagnostic.Severity.ERROR, id(), "", found.what(), Remedies.of(found)))
-                .map(finding -> new Symptom(finding).root(Rank.OPERATION))
+                .map(finding -> new Finding(finding).root(Rank.OPERATION))
                 .toList();
     }
 

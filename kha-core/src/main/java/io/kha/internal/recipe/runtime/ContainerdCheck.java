@@ -5,10 +5,10 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.runtime.RuntimeCheck.Unfit;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.StepId;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
@@ -16,19 +16,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reports nodes whose containerd or runc from kha is incomplete, older than the definition's, or not in use. */
-public final class ContainerdCheck extends NamedCheck implements SymptomCheck {
+public final class ContainerdCheck extends NamedCheck implements ClassifyingCheck {
     public ContainerdCheck() {
         super(StepId.RUNTIME_PROGRAMS.id(), ContainerdNeed::hosts, ContainerdPlaced.hostReads());
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         var cluster = fleet.cluster();
         return fleet.answering(ContainerdNeed.hosts(cluster)).stream()
                 .map(fleet::seen)
                 .filter(seen -> seen.get(Roles.KUBELET).exists() && ContainerdNeed.isFromKha(seen, cluster))
                 .flatMap(seen -> finding(seen, fleet).stream())
-                .map(found -> new Symptom(found)
+                .map(found -> new Finding(found)
                         .root(found.severity() == Diagnostic.Severity.ERROR ? Rank.SETTING : Rank.NONE))
                 .toList();
     }

@@ -1,9 +1,5 @@
 package io.kha.internal.recipe.runtime;
 
-import io.kha.internal.step.Reported;
-import io.kha.internal.remedy.KeyEdits;
-import io.kha.internal.remedy.Remedies;
-import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Distribution;
@@ -11,11 +7,15 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.RegistryHosts;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -69,7 +69,7 @@ public final class ImageMirrors extends NamedStep {
         }
         var docker = cluster.runtime().engine() == Engine.DOCKER;
         return notRegular(seen, docker ? DockerSettings.PATH : CONFIGURATION)
-                .orElseGet(() -> docker ? docker(seen, cluster) : containerd(seen, cluster));
+                .orElseGet(() -> docker ? docker(seen, cluster) : containerd(seen, fleet));
     }
 
     static Optional<Decision> notRegular(Seen seen, String path) {
@@ -110,11 +110,13 @@ public final class ImageMirrors extends NamedStep {
             return Decision.satisfied();
         }
         return now.isEmpty() && !used.isEmpty()
-                ? Retry.after(Decision.refused(
-                        seen.host().name(),
-                        "Docker has the mirrors " + String.join(", ", used) + " from a flag, and would not start if "
-                                + DockerSettings.PATH + " had some too",
-                        "remove --registry-mirror from Docker's unit or its environment file, restart Docker, and plan again"))
+                ? Retry.after(
+                        Decision.refused(
+                                seen.host().name(),
+                                "Docker has the mirrors " + String.join(", ", used)
+                                        + " from a flag, and would not start if " + DockerSettings.PATH
+                                        + " had some too",
+                                "remove --registry-mirror from Docker's unit or its environment file, restart Docker, and plan again"))
                 : Decision.change(
                         "the mirrors are missing or differ",
                         NeededOps.rewritten(
@@ -143,7 +145,8 @@ public final class ImageMirrors extends NamedStep {
                                 : it.getValue().equals(older.get(it.getKey())));
     }
 
-    private static Decision containerd(Seen seen, Cluster cluster) {
+    private static Decision containerd(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         var text = seen.text(CONFIGURATION);
         if (hasItsOwn(seen, cluster)) {
             return Decision.satisfied();
@@ -152,10 +155,15 @@ public final class ImageMirrors extends NamedStep {
         var old = (effective.isEmpty() && Distribution.of(seen).isDebianUpTo(11))
                 || (effective.contains("io.containerd.grpc.v1.cri") && !effective.contains("config_path"));
         if (old && !ContainerdNeed.isFromKha(seen, cluster)) {
-            return Reported.refused(fleet, seen.host().name(), (effective.isEmpty() ? "the distribution's containerd" : "containerd")
+            return Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    (effective.isEmpty() ? "the distribution's containerd" : "containerd")
                             + " is older than 1.5, the first version that reads mirrors from "
                             + ContainerdRegistries.FOLDER,
-                    Remedies.either("install containerd 1.5 or later on the host", KeyEdits.remove("the mirrors from the definition", "images.mirror")));
+                    Remedies.either(
+                            "install containerd 1.5 or later on the host",
+                            KeyEdits.remove("the mirrors from the definition", "images.mirror")));
         }
         var ops = new ArrayList<Op>();
         var named = ContainerdRegistries.folder(text).or(() -> ContainerdRegistries.folder(effective));

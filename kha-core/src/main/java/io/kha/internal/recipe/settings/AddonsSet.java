@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.settings;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.adoption.AddonEdits;
@@ -18,6 +17,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
@@ -81,10 +81,11 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
         }
         return Optional.of(
                 wanted
-                        ? Retry.after(Decision.refused(
-                                "serviceProxy",
-                                "the cluster runs without kube-proxy, and kha does not install it in a running cluster",
-                                "keep serviceProxy none; or install the DaemonSet kube-proxy yourself, then plan again"))
+                        ? Retry.after(
+                                Decision.refused(
+                                        "serviceProxy",
+                                        "the cluster runs without kube-proxy, and kha does not install it in a running cluster",
+                                        "keep serviceProxy none; or install the DaemonSet kube-proxy yourself, then plan again"))
                         : kubeProxyRuns(fleet));
     }
 

@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.settings;
 
-import io.kha.internal.step.Reported;
-import io.kha.internal.remedy.Remedies;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -26,6 +24,7 @@ import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.FilesInTurn;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
@@ -35,6 +34,7 @@ import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -167,7 +167,10 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
                 .extraArgs(Kubeadm.Component.APISERVER)
                 .getOrDefault("secure-port", port)
                 .equals(port)) {
-            return Optional.of(Reported.refused(fleet, "kubeadm", "the apiserver's flag secure-port differs from bindPort, which cannot change in a running cluster",
+            return Optional.of(Reported.refused(
+                    fleet,
+                    "kubeadm",
+                    "the apiserver's flag secure-port differs from bindPort, which cannot change in a running cluster",
                     Remedies.remove("kubeadm.extraArgs.apiserver.secure-port").as("remove the flag")));
         }
         var kept = KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.APISERVER)

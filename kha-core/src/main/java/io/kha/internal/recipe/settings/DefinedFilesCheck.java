@@ -14,9 +14,9 @@ import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.internal.step.StepId;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code settings/files}: hosts have the definition's files, and the control plane is started with them and with the patches. */
-public final class DefinedFilesCheck extends NamedCheck implements SymptomCheck {
+public final class DefinedFilesCheck extends NamedCheck implements ClassifyingCheck {
     public DefinedFilesCheck() {
         super(StepId.SETTINGS_FILES.id(), DefinedFilesCheck::checked);
     }
@@ -58,7 +58,7 @@ public final class DefinedFilesCheck extends NamedCheck implements SymptomCheck 
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         var cluster = fleet.cluster();
         var findings = new ArrayList<Diagnostic>();
         for (var host : fleet.answering(List.copyOf(hosts(cluster)))) {
@@ -94,7 +94,7 @@ public final class DefinedFilesCheck extends NamedCheck implements SymptomCheck 
                                 Remedy.APPLY.as("apply the definition"))));
             }
         }
-        return Symptom.differences(findings);
+        return Finding.differences(findings);
     }
 
     private static String difference(Seen seen, String path, ConfigFile file) {

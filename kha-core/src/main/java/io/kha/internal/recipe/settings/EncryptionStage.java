@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.settings;
 
-import io.kha.internal.remedy.Retry;
 import static io.kha.internal.recipe.pki.EncryptionFile.REWRITE;
 
 import io.kha.Cluster;
@@ -17,6 +16,7 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.MaintenanceStep;

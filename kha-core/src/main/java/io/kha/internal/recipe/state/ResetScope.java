@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.state;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -8,7 +7,7 @@ import io.kha.PlannedStep;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.ScriptText;
 import io.kha.internal.step.Reported;
@@ -82,26 +81,29 @@ public record ResetScope(Host host, List<String> lines) {
     public Optional<Decision> refusal() {
         return paths("mount")
                 .map(
-                        paths -> Retry.after(Decision.refused(
-                                host.name(),
-                                "the reset would delete files on the file system mounted at " + paths,
-                                "unmount it on the host (umount --lazy, if it is in use), then plan again. All files on it stay, including the cluster's files")))
+                        paths -> Retry.after(
+                                Decision.refused(
+                                        host.name(),
+                                        "the reset would delete files on the file system mounted at " + paths,
+                                        "unmount it on the host (umount --lazy, if it is in use), then plan again. All files on it stay, including the cluster's files")))
                 .or(
                         () -> paths("through")
                                 .map(
-                                        link -> Retry.after(Decision.refused(
-                                                host.name(),
-                                                "the reset would delete files on another mount, to which the link "
-                                                        + link + " leads",
-                                                "remove the link on the host, then plan again. The cluster's keys stay on that mount until you delete them"))))
+                                        link -> Retry.after(
+                                                Decision.refused(
+                                                        host.name(),
+                                                        "the reset would delete files on another mount, to which the link "
+                                                                + link + " leads",
+                                                        "remove the link on the host, then plan again. The cluster's keys stay on that mount until you delete them"))))
                 .or(
                         () -> unmounted()
                                 .map(
-                                        paths -> Retry.after(Decision.refused(
-                                                host.name(),
-                                                "the reset cannot delete etcd's data, because the disk that /etc/fstab has for "
-                                                        + paths + " is not mounted",
-                                                "mount the disk, then plan again; if the disk is lost or is to keep the data, remove its line from /etc/fstab instead"))));
+                                        paths -> Retry.after(
+                                                Decision.refused(
+                                                        host.name(),
+                                                        "the reset cannot delete etcd's data, because the disk that /etc/fstab has for "
+                                                                + paths + " is not mounted",
+                                                        "mount the disk, then plan again; if the disk is lost or is to keep the data, remove its line from /etc/fstab instead"))));
     }
 
     /** Warns of what the planned resets leave on their hosts. */

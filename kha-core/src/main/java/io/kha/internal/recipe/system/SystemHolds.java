@@ -8,8 +8,8 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
+import io.kha.internal.step.ClassifyingCheck;
+import io.kha.internal.step.Finding;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code system/holds}: hosts have the definition's packages, modules, kernel settings, services and ports, also after a boot, and none that it has dropped. */
-public final class SystemHolds extends NamedCheck implements SymptomCheck {
+public final class SystemHolds extends NamedCheck implements ClassifyingCheck {
     private static final List<Step> STEPS = List.of(
             new SystemPackages(), new SystemModules(), new SystemSysctl(), new SystemServices(), new SystemPorts());
 
@@ -53,7 +53,7 @@ public final class SystemHolds extends NamedCheck implements SymptomCheck {
     }
 
     @Override
-    public List<Symptom> symptoms(Fleet fleet) {
+    public List<Finding> classified(Fleet fleet) {
         var findings = new ArrayList<Diagnostic>();
         for (var host : fleet.answering(hosts(fleet.cluster()))) {
             if (!hasAny(fleet.cluster().node(host).system()) && !hadAny(fleet.seen(host))) {
@@ -77,6 +77,6 @@ public final class SystemHolds extends NamedCheck implements SymptomCheck {
                 }
             }
         }
-        return Symptom.differences(findings);
+        return Finding.differences(findings);
     }
 }

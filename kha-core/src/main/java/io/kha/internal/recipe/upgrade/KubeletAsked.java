@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.upgrade;
 
-import io.kha.internal.remedy.KeyEdits;
-import io.kha.internal.remedy.Remedy;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.Distribution;
@@ -16,7 +14,9 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.releases.AcceptedSettings;
 import io.kha.internal.releases.AptPackages;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
@@ -91,7 +91,14 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
                 String.join(", ", removed),
                 Remedies.of(
                         removed.stream().anyMatch(defined::containsKey)
-                                ? Remedies.of(removed.stream().map(flag -> Remedies.of(KeyEdits.remove("", "kubeadm.extraArgs.kubelet." + flag), KeyEdits.remove("", "pools.*.kubeletArgs." + flag))).toArray()).and(Remedy.WITHOUT_CHANGE).as("remove them from the definition's extraArgs, and apply that with the running version first")
+                                ? Remedies.of(removed.stream()
+                                                .map(flag -> Remedies.of(
+                                                        KeyEdits.remove("", "kubeadm.extraArgs.kubelet." + flag),
+                                                        KeyEdits.remove("", "pools.*.kubeletArgs." + flag)))
+                                                .toArray())
+                                        .and(Remedy.WITHOUT_CHANGE)
+                                        .as(
+                                                "remove them from the definition's extraArgs, and apply that with the running version first")
                                 : "remove them from " + String.join(" and ", new NodeFiles(seen).placesOf(removed))
                                         + " on the node")));
     }

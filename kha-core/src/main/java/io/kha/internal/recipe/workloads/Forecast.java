@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.workloads;
 
-import io.kha.internal.remedy.Retry;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Cluster;
@@ -11,6 +10,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.OtherNodes.Obstacle;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;

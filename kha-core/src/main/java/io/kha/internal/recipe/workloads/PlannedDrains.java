@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.workloads;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.model.ObjectConditions;
@@ -13,6 +12,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;

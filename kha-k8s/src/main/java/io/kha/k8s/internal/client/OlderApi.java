@@ -5,7 +5,9 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.step.Cells;
+import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Finding;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.MaintenanceStep;
@@ -13,8 +15,6 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -191,7 +191,7 @@ public final class OlderApi {
         }
     }
 
-    private record CheckOfRelease(Check check) implements SymptomCheck, NeedsControlPlane {
+    private record CheckOfRelease(Check check) implements ClassifyingCheck, NeedsControlPlane {
         @Override
         public boolean needsControlPlane() {
             return NeedsControlPlane.is(check);
@@ -224,8 +224,8 @@ public final class OlderApi {
         }
 
         @Override
-        public List<Symptom> symptoms(Fleet fleet) {
-            return SymptomCheck.run(check, older(fleet.cluster()) ? new FleetOfRelease(fleet) : fleet);
+        public List<Finding> classified(Fleet fleet) {
+            return ClassifyingCheck.run(check, older(fleet.cluster()) ? new FleetOfRelease(fleet) : fleet);
         }
     }
 

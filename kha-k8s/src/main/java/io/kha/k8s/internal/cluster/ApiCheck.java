@@ -7,11 +7,11 @@ import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
-import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** A check that asks the cluster's API. */
-abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
+abstract class ApiCheck implements ClassifyingCheck, NeedsControlPlane {
     private final String id;
     private final Predicate<Cluster> applies;
     private final List<String> paths;
@@ -85,7 +85,7 @@ abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
     }
 
     @Override
-    public final List<Symptom> symptoms(Fleet fleet) {
+    public final List<Finding> classified(Fleet fleet) {
         if (!applies.test(fleet.cluster())) {
             return List.of();
         }
@@ -94,12 +94,12 @@ abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
             find(fleet.seen(Fleet.API), fleet, findings);
         } catch (UnexpectedAnswer e) {
             // An apiserver outlives its etcd, and then answers with errors. It gives the same status for every path.
-            var sign = e.status() == 429 || e.status() >= 500 ? Sign.NEEDS_QUORUM : Sign.NONE;
-            findings.all.add(new Symptom(
-                            Diagnostic.finding(Severity.ERROR, id(), "", e.what(), e.remedy()),
-                            sign,
-                            "status " + e.status())
-                    .coded(ErrorCodes.ofStatus(e.status())));
+            var kind = e.status() == 429 || e.status() >= 500 ? Kind.NEEDS_QUORUM : Kind.NONE;
+            findings.all.add(new Finding(
+                    Diagnostic.finding(Severity.ERROR, id(), "", e.what(), e.remedy())
+                            .withCode(ErrorCodes.ofStatus(e.status())),
+                    kind,
+                    "status " + e.status()));
         }
         return findings.all;
     }
@@ -108,7 +108,7 @@ abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
     static final class Findings {
         private final String check;
         private final Wording wording;
-        private final List<Symptom> all = new ArrayList<>();
+        private final List<Finding> all = new ArrayList<>();
 
         private Findings(String check, Wording wording) {
             this.wording = wording;
@@ -116,37 +116,36 @@ abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
         }
 
         void error(String host, String what, String remedy) {
-            error(Sign.NONE, host, what, remedy);
+            error(Kind.NONE, host, what, remedy);
         }
 
-        void error(Sign sign, String host, String what, String remedy) {
-            all.add(new Symptom(Diagnostic.finding(Severity.ERROR, check, host, what, remedy), sign));
+        void error(Kind kind, String host, String what, String remedy) {
+            all.add(new Finding(Diagnostic.finding(Severity.ERROR, check, host, what, remedy), kind));
         }
 
         void error(String host, String what, Remedies remedies) {
-            error(Sign.NONE, host, what, remedies);
+            error(Kind.NONE, host, what, remedies);
         }
 
-        void error(Sign sign, String host, String what, Remedies remedies) {
-            all.add(new Symptom(Diagnostic.finding(Severity.ERROR, check, host, what, ""), sign)
-                    .helped(remedies, wording));
+        void error(Kind kind, String host, String what, Remedies remedies) {
+            all.add(new Finding(remedies.to(Diagnostic.finding(Severity.ERROR, check, host, what, ""), wording), kind));
         }
 
         void warning(String host, String what, Remedies remedies) {
-            warning(Sign.NONE, host, what, remedies);
+            warning(Kind.NONE, host, what, remedies);
         }
 
-        void warning(Sign sign, String host, String what, Remedies remedies) {
-            all.add(new Symptom(Diagnostic.finding(Severity.WARNING, check, host, what, ""), sign)
-                    .helped(remedies, wording));
+        void warning(Kind kind, String host, String what, Remedies remedies) {
+            all.add(new Finding(
+                    remedies.to(Diagnostic.finding(Severity.WARNING, check, host, what, ""), wording), kind));
         }
 
         void warning(String host, String what, String remedy) {
-            warning(Sign.NONE, host, what, remedy);
+            warning(Kind.NONE, host, what, remedy);
         }
 
-        void warning(Sign sign, String host, String what, String remedy) {
-            all.add(new Symptom(Diagnostic.finding(Severity.WARNING, check, host, what, remedy), sign));
+        void warning(Kind kind, String host, String what, String remedy) {
+            all.add(new Finding(Diagnostic.finding(Severity.WARNING, check, host, what, remedy), kind));
         }
     }
 

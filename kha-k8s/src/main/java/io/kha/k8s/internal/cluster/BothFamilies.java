@@ -2,7 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -26,7 +26,7 @@ final class BothFamilies extends ApiCheck {
                     && !addresses.isEmpty()
                     && !addresses.contains(second)) {
                 findings.error(
-                        Sign.DIFFERS,
+                        Kind.DIFFERS,
                         host.name(),
                         "the node lacks its second address " + second + "; it has " + String.join(", ", addresses),
                         Remedy.APPLY

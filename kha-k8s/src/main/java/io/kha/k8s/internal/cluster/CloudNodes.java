@@ -3,7 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 
@@ -39,7 +39,7 @@ final class CloudNodes extends ApiCheck {
                                 " its log says why it does not find the machine"));
             } else if (!has.equals(wanted)) {
                 findings.error(
-                        Sign.DIFFERS,
+                        Kind.DIFFERS,
                         host.name(),
                         "the node has " + (has.isEmpty() ? "no provider id" : "the provider id " + has)
                                 + ", but the definition has " + wanted,

@@ -1,12 +1,12 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.nodes.NetworkAgents;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.json.Pods;
@@ -46,7 +46,8 @@ final class DaemonSets {
                 continue;
             }
             if (rolling) {
-                findings.warning(node.name(), name + " is restarting on this node", Retry.after("verify again in a minute"));
+                findings.warning(
+                        node.name(), name + " is restarting on this node", Retry.after("verify again in a minute"));
             } else {
                 findings.error(node.name(), "no " + name + " pod is ready on this node", remedy);
             }

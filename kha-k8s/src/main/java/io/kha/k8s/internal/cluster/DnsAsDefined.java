@@ -4,8 +4,8 @@ import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.StepId;
-import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -54,7 +54,7 @@ final class DnsAsDefined extends ApiCheck {
         changes.obstacles().forEach(problem -> findings.warning("", problem.what(), problem.remedy()));
         if (changes.obstacles().isEmpty() && !changes.differences().isEmpty()) {
             findings.warning(
-                    Sign.DIFFERS,
+                    Kind.DIFFERS,
                     "",
                     "the DNS is not as defined: " + String.join("; ", changes.differences()),
                     Remedy.APPLY.as("apply the cluster"));

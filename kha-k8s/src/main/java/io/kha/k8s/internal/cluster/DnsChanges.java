@@ -1,13 +1,13 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Wording;
-import io.kha.internal.remedy.Retry;
-import io.kha.internal.remedy.KeyEdits;
-import io.kha.internal.remedy.Remedies;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Dns;
+import io.kha.Wording;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.util.Corefile;
 import io.kha.internal.util.Quantities;
 import io.kha.internal.util.TextDigest;
@@ -71,7 +71,10 @@ final class DnsChanges {
         corefile = found;
         if (!container.has()) {
             if (!dns.equals(Dns.defaults())) {
-                obstacle("dns", absence(api), Remedies.either(KeyEdits.remove("dns from the definition"), "install CoreDNS as kubeadm does"));
+                obstacle(
+                        "dns",
+                        absence(api),
+                        Remedies.either(KeyEdits.remove("dns from the definition"), "install CoreDNS as kubeadm does"));
             }
             return;
         }
@@ -216,7 +219,7 @@ final class DnsChanges {
     }
 
     private void obstacle(String where, String what, Object remedy) {
-obstacles.add(Remedies.of(remedy).to(Diagnostic.error(where, what, ""), Wording.JAVA));
+        obstacles.add(Remedies.of(remedy).to(Diagnostic.error(where, what, ""), Wording.JAVA));
     }
 
     /** Each difference in words. */

@@ -3,7 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -34,7 +34,7 @@ final class EndpointAnswers extends ApiCheck {
         var answer = api.api(endpoint(cluster));
         if (!answer.found()) {
             findings.error(
-                    Sign.NEEDS_QUORUM,
+                    Kind.NEEDS_QUORUM,
                     "",
                     "the API does not answer at its endpoint "
                             + cluster.endpoint().hostPort() + ": " + words(answer.status(), answer.body()),
@@ -47,7 +47,7 @@ final class EndpointAnswers extends ApiCheck {
             var own = api.api(own(master, cluster));
             if (!own.found()) {
                 findings.error(
-                        Sign.NEEDS_QUORUM,
+                        Kind.NEEDS_QUORUM,
                         master.name(),
                         "the apiserver is not ready: " + words(own.status(), own.body()),
                         "check the pod kube-apiserver-" + master.name() + " and etcd");

@@ -1,10 +1,9 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -31,7 +30,7 @@ final class KubeProxyHealthy extends ApiCheck {
         if (!cluster.serviceProxy().isKubeProxy()) { // dns/lookup tries a Service
             daemonSet.ifPresent(
                     _ -> findings.error(
-                            Sign.DIFFERS,
+                            Kind.DIFFERS,
                             "",
                             "the cluster runs kube-proxy, but the definition has none",
                             "plan the cluster: if kube-proxy was reinstalled, the plan deletes it, and otherwise the plan explains how to migrate away from kube-proxy"));
@@ -41,7 +40,8 @@ final class KubeProxyHealthy extends ApiCheck {
             findings.warning(
                     "",
                     "the cluster has no kube-proxy",
-                    KeyEdits.set("serviceProxy", "none").as("if the network replaces it, set serviceProxy none in the definition")
+                    KeyEdits.set("serviceProxy", "none")
+                            .as("if the network replaces it, set serviceProxy none in the definition")
                             .or(
                                     "otherwise ",
                                     installing(
@@ -52,7 +52,7 @@ final class KubeProxyHealthy extends ApiCheck {
         var server = KubeProxyEndpoint.server(cluster);
         if (!config.get().isAt(server)) {
             findings.error(
-                    Sign.OTHER_ENDPOINT,
+                    Kind.OTHER_ENDPOINT,
                     "",
                     "kube-proxy uses the API at "
                             + String.join(", ", config.get().servers()) + ", not at " + server,

@@ -2,7 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -86,7 +86,7 @@ final class Leaders extends ApiCheck {
                         .filter(m -> pods.named("kube-apiserver-" + m.name()).isPresent())
                         .count();
                 findings.error(
-                        joined > 1 ? Sign.NONE : Sign.DIFFERS,
+                        joined > 1 ? Kind.NONE : Kind.DIFFERS,
                         "",
                         component + " has no other process on standby that could take over as leader",
                         "start its pods on the other masters");

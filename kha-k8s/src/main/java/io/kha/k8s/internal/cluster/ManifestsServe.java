@@ -8,8 +8,8 @@ import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.AllAddons;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.RepairWaits;
-import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
 import io.kha.k8s.internal.objects.Desired;
@@ -49,7 +49,7 @@ final class ManifestsServe extends ApiCheck {
             var name = "the add-on " + addon.name();
             if (objects.refusal(addon.name()).orElse(null) instanceof Decision.Refused refused) {
                 findings.error(
-                        Sign.DIFFERS,
+                        Kind.DIFFERS,
                         "",
                         name + " cannot be checked: " + refused.why().what(),
                         refused.why().remedy());
@@ -62,7 +62,7 @@ final class ManifestsServe extends ApiCheck {
             var own = ObjectChanges.byHand(all, api);
             if (!own.isEmpty()) {
                 findings.warning(
-                        Sign.DIFFERS,
+                        Kind.DIFFERS,
                         "",
                         name + " is not as defined: " + ManifestsDrift.words(own),
                         Remedy.APPLY.as("apply the cluster").orAfter(", ", "or put the change into the manifest"));
@@ -88,12 +88,12 @@ final class ManifestsServe extends ApiCheck {
             if (!kinds.isEmpty()) {
                 var remedy = Remedies.manual("install the CRD, unless an earlier add-on has it; then ")
                         .and(Remedy.APPLY.as("apply the cluster"));
-                findings.error(Sign.DIFFERS, "", what + "; there is no CRD for " + Lists.few(kinds), remedy);
+                findings.error(Kind.DIFFERS, "", what + "; there is no CRD for " + Lists.few(kinds), remedy);
             } else if (due.stream()
                     .anyMatch(each -> Doc.object(api, each.path()).isEmpty())) {
-                findings.error(Sign.DIFFERS, "", what, Remedy.APPLY.as("apply the cluster"));
+                findings.error(Kind.DIFFERS, "", what, Remedy.APPLY.as("apply the cluster"));
             } else {
-                findings.warning(Sign.DIFFERS, "", what, Remedy.APPLY.as("apply the cluster"));
+                findings.warning(Kind.DIFFERS, "", what, Remedy.APPLY.as("apply the cluster"));
             }
         }
         if (!RolloutStatus.canBeAwaited(fleet)) {
@@ -116,7 +116,7 @@ final class ManifestsServe extends ApiCheck {
                 findings.warning("", what.get() + RepairWaits.EXCUSE, remedy);
             } else if (what.isPresent() && awaited) {
                 boolean exists = Doc.object(api, item.in(api).path()).isPresent();
-                findings.error(exists ? Sign.NONE : Sign.DIFFERS, "", what.get(), remedy);
+                findings.error(exists ? Kind.NONE : Kind.DIFFERS, "", what.get(), remedy);
             } else if (what.isPresent()) {
                 findings.warning("", what.get(), remedy);
             }

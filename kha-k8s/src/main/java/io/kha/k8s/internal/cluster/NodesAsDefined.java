@@ -1,6 +1,5 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.InitializedNodes;
@@ -8,7 +7,8 @@ import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.remedy.Retry;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.LinkedHashMap;
@@ -34,7 +34,7 @@ final class NodesAsDefined extends ApiCheck {
             var master = cluster.masters().contains(host);
             if (hasOtherAddress(node, host, cluster)) {
                 findings.error(
-                        Sign.DIFFERS,
+                        Kind.DIFFERS,
                         host.name(),
                         "the node has the address " + String.join(", ", addresses(node)) + ", but the definition has "
                                 + host.address(),
@@ -81,7 +81,8 @@ final class NodesAsDefined extends ApiCheck {
             findings.warning(
                     "",
                     "an apply that drains nodes has not finished, so evicted pods may be missing",
-                    Retry.after("if it has stopped, plan again: the plan's diff names the nodes and gates (the maintenance checks around each drain) that remain, and the workloads that are less ready than before"));
+                    Retry.after(
+                            "if it has stopped, plan again: the plan's diff names the nodes and gates (the maintenance checks around each drain) that remain, and the workloads that are less ready than before"));
         }
     }
 

@@ -6,7 +6,7 @@ import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.Finding.Kind;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -56,7 +56,7 @@ final class NodesHealthy extends ApiCheck {
                         && !(node.text("spec", "unschedulable").equals("true")
                                 && repair(node).equals(NodeRoles.DRAINED))) {
                     findings.warning(
-                            Sign.DIFFERS,
+                            Kind.DIFFERS,
                             "",
                             host + " is out for repair, but has not been drained",
                             Remedy.APPLY.as("apply the cluster before you switch the host off"));
@@ -65,7 +65,7 @@ final class NodesHealthy extends ApiCheck {
             }
             if (node == null) {
                 findings.error(
-                        Sign.NO_NODE, host.name(), "the host is not a node of the cluster", NodesReady.join(host));
+                        Kind.NO_NODE, host.name(), "the host is not a node of the cluster", NodesReady.join(host));
                 continue;
             }
             if (!node.is("Ready")) {
@@ -92,7 +92,7 @@ final class NodesHealthy extends ApiCheck {
             var version = node.text("status", "nodeInfo", "kubeletVersion");
             if (!KubeletSkew.isAccepted(version, host, fleet)) {
                 findings.error(
-                        Sign.DIFFERS,
+                        Kind.DIFFERS,
                         host.name(),
                         NodesReady.otherVersion(version, cluster),
                         NodesReady.remedy(host, version, api, cluster));
@@ -120,7 +120,7 @@ final class NodesHealthy extends ApiCheck {
         for (var host : cluster.leaving()) {
             if (others.remove(host.name())) {
                 findings.warning(
-                        Sign.DIFFERS,
+                        Kind.DIFFERS,
                         "",
                         host + " is leaving, but is still a node or has come back",
                         Remedy.APPLY.as("apply a plan, which removes the node and resets the host"));
