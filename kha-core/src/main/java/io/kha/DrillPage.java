@@ -4,7 +4,6 @@ import io.kha.DrillReport.Request;
 import io.kha.DrillReport.Term;
 import io.kha.internal.document.Bar;
 import io.kha.internal.document.TimeAxis;
-import io.kha.internal.render.Text;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,7 +60,7 @@ final class DrillPage {
                         Bar.key("bad", "slower or failed, and where the drill stopped something")));
         values.put("head", List.of("Stopped", "On", "Taken over by", "After", "API outage", "Failed requests"));
         values.put("lines", lines());
-        return Text.TIMELINE.with(values);
+        return TimeAxis.PAGE.with(values);
     }
 
     private String facts() {

@@ -4,8 +4,8 @@ import io.kha.Diagnostic;
 import io.kha.Event;
 import io.kha.Outcome;
 import io.kha.RunEvent;
-import io.kha.internal.render.Text;
 import io.kha.internal.util.Shown;
+import io.kha.internal.util.TextTemplate;
 import io.kha.step.Fleet;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +53,7 @@ public final class ApplyPage {
     public static String of(List<RunEvent> events, @Nullable Outcome outcome, boolean simulated) {
         var all = Work.of(events);
         if (all.isEmpty()) {
-            return Text.NOTHING_APPLIED.with(Map.of());
+            return new TextTemplate(ApplyPage.class, "nothing.html").with(Map.of());
         }
         // The clock of simulated hosts stands still, except during waits.
         boolean timed = !simulated && last(all.values()).isAfter(first(all.values()));
@@ -102,7 +102,7 @@ public final class ApplyPage {
                     "lines",
                     all.values().stream().map(it -> line(it.step(), it.host())).toList());
         }
-        return Text.TIMELINE.with(values);
+        return TimeAxis.PAGE.with(values);
     }
 
     /** An outcome also counts the steps whose work an earlier step has done. */

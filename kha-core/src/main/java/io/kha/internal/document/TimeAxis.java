@@ -1,5 +1,6 @@
 package io.kha.internal.document;
 
+import io.kha.internal.util.TextTemplate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -11,6 +12,9 @@ import java.util.Map;
 
 /** Where times are on a page's time line. */
 public record TimeAxis(Instant began, Instant ended) {
+    /** The page that shows bars along an axis. Every value in it stays text. */
+    public static final TextTemplate PAGE = new TextTemplate(TimeAxis.class, "timeline.html");
+
     private static final double LEFT = 130;
     private static final double RIGHT = 975;
     private static final int MARKS = 12;

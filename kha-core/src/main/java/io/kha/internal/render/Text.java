@@ -1,12 +1,9 @@
 package io.kha.internal.render;
 
-import freemarker.template.Template;
-import freemarker.template.TemplateException;
-import java.io.IOException;
-import java.io.StringWriter;
+import io.kha.internal.util.TextTemplate;
 import java.util.Map;
 
-/** The templates of files for hosts, and of pages, in which every value stays text. */
+/** The templates of files for hosts. */
 public enum Text {
     KEEPALIVED("keepalived.conf"),
     KEEPALIVED_CHECK("keepalived-check"),
@@ -21,25 +18,17 @@ public enum Text {
     POD_ROUTES("pod-routes"),
     POD_ROUTES_UNIT("pod-routes.service"),
     SNAPSHOT_UNIT("snapshot.service"),
-    SNAPSHOT_TIMER("snapshot.timer"),
-    TIMELINE("timeline.html"),
-    NOTHING_APPLIED("nothing.html");
+    SNAPSHOT_TIMER("snapshot.timer");
 
     @SuppressWarnings("ImmutableEnumChecker") // it is only read
-    private final Template template;
+    private final TextTemplate template;
 
     Text(String name) {
-        template = Templates.parse(name);
+        template = new TextTemplate(Text.class, name);
     }
 
     /** Fills the template with values. */
     public String with(Map<String, ?> values) {
-        try {
-            var out = new StringWriter();
-            template.process(values, out);
-            return out.toString();
-        } catch (IOException | TemplateException e) {
-            throw new IllegalArgumentException(this + ": " + e.getMessage(), e);
-        }
+        return template.with(values);
     }
 }
