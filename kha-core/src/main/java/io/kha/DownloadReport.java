@@ -1,7 +1,7 @@
 package io.kha;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.kha.internal.bundle.BundleText;
+import io.kha.internal.util.Shown;
 import java.util.List;
 
 /**
@@ -36,6 +36,16 @@ public record DownloadReport(List<String> found, List<String> failures, List<Dia
     /** Returns the report for a person. */
     @Override
     public String toString() {
-        return BundleText.of(this);
+        var text = new StringBuilder();
+        Shown.section(text, "Found", found());
+        Shown.section(text, "Warnings", warnings().stream().map(String::valueOf).toList());
+        Shown.section(
+                text,
+                "Failures",
+                failures().stream()
+                        .map(each -> "- " + each.replace("\n", "\n    "))
+                        .toList());
+        text.append(passed() ? "\nAll downloads work.\n" : "\nNot all downloads work.\n");
+        return text.toString().stripLeading();
     }
 }

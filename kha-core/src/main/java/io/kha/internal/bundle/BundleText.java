@@ -1,7 +1,7 @@
 package io.kha.internal.bundle;
 
 import io.kha.Diagnostic;
-import io.kha.DownloadReport;
+import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The texts of a bundle and of a probe. */
+/** The text of a bundle. */
 public final class BundleText {
     private BundleText() {}
 
@@ -18,34 +18,18 @@ public final class BundleText {
                 + index.architectures().stream().map(String::valueOf).collect(Collectors.joining(" and "))
                 + ". Unpacked, it has " + mebibytes(index.entries()) + " MiB.\n");
         for (var kind : Entry.Kind.values()) {
-            section(text, kind == Entry.Kind.PROGRAM ? "Its binaries" : "Its " + kind + "s", index.names(kind));
+            Shown.section(text, kind == Entry.Kind.PROGRAM ? "Its binaries" : "Its " + kind + "s", index.names(kind));
         }
-        section(text, "Images that were left out", index.leftOut());
+        Shown.section(text, "Images that were left out", index.leftOut());
         index.packages()
-                .forEach((family, packages) -> section(
+                .forEach((family, packages) -> Shown.section(
                         text,
                         "Packages that hosts of the " + (family.equals("rhel") ? "RHEL" : "Debian")
                                 + " family still need",
                         byCondition(packages)));
-        section(text, "Warnings", index.warnings().stream().map(String::valueOf).toList());
+        Shown.section(
+                text, "Warnings", index.warnings().stream().map(String::valueOf).toList());
         return text.toString();
-    }
-
-    public static String of(DownloadReport report) {
-        var text = new StringBuilder();
-        section(text, "Found", report.found());
-        section(
-                text,
-                "Warnings",
-                report.warnings().stream().map(String::valueOf).toList());
-        section(
-                text,
-                "Failures",
-                report.failures().stream()
-                        .map(each -> "- " + each.replace("\n", "\n    "))
-                        .toList());
-        text.append(report.passed() ? "\nAll downloads work.\n" : "\nNot all downloads work.\n");
-        return text.toString().stripLeading();
     }
 
     /** Gives a JSON document its field {@code warnings}. */
@@ -68,12 +52,5 @@ public final class BundleText {
         return lines.entrySet().stream()
                 .map(line -> line.getValue() + (line.getKey().isEmpty() ? "" : ", " + line.getKey()))
                 .toList();
-    }
-
-    private static void section(StringBuilder text, String title, List<String> lines) {
-        if (!lines.isEmpty()) {
-            text.append('\n').append(title).append(":\n");
-            lines.forEach(line -> text.append("  ").append(line).append('\n'));
-        }
     }
 }

@@ -75,6 +75,14 @@ public final class Shown {
         return escaped(value, "\n\t");
     }
 
+    /** Appends an empty line, a title, and the lines indented below it; nothing if there are no lines. */
+    public static void section(StringBuilder text, String title, List<String> lines) {
+        if (!lines.isEmpty()) {
+            text.append('\n').append(title).append(":\n");
+            lines.forEach(line -> text.append("  ").append(line).append('\n'));
+        }
+    }
+
     private static boolean isPlain(String value) {
         for (int i = 0; i < value.length(); i++) {
             if (value.charAt(i) < ' ' || value.charAt(i) >= 0x7f) {
