@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.definition.Sources;
+import io.kha.internal.userfiles.ContentOrigin;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class OperatingSystem extends Setting {
 
     private Map<String, String> repositories = Map.of();
-    private transient List<Sources.Origin> origins = List.of(); // of repositories
+    private transient List<ContentOrigin> origins = List.of(); // of repositories
     private String readError = "";
     private boolean updated;
     private boolean selinuxPermissive;
@@ -61,7 +61,7 @@ public final class OperatingSystem extends Setting {
         var given = GivenFile.read(Objects.requireNonNull(file, "file")).asText(file);
         var name = file.getFileName() == null ? "" : file.getFileName().toString();
         var added = repository(name, GivenText.of(given.bytes()), readError.isEmpty() ? given.trouble() : readError);
-        var origin = new Sources.Origin(
+        var origin = new ContentOrigin(
                 "system.repositories." + name.strip(),
                 Objects.requireNonNull(added.repositories().get(name.strip())),
                 Map.of("file", file.toAbsolutePath().toString()));
@@ -69,7 +69,7 @@ public final class OperatingSystem extends Setting {
     }
 
     /** The files that repositories were read from. */
-    List<Sources.Origin> origins() {
+    List<ContentOrigin> origins() {
         return origins;
     }
 

@@ -7,6 +7,7 @@ import io.kha.internal.model.UnreadSecrets;
 import io.kha.internal.pki.DerText;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ArmouredKey;
+import io.kha.internal.userfiles.ContentOrigin;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.GivenText;
@@ -126,7 +127,7 @@ record ContentCodec<T>(
                         .map(file -> file.toAbsolutePath().toString())
                 : Scalars.FLAG.read(source, "", context);
         name.ifPresent(
-                it -> context.sources.origins().add(new Sources.Origin(setting.where(), content, Map.of(kind, it))));
+                it -> context.sources.origins().add(new ContentOrigin(setting.where(), content, Map.of(kind, it))));
         return content;
     }
 

@@ -7,6 +7,7 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Secret;
 import io.kha.internal.model.ClusterParts;
+import io.kha.internal.userfiles.ContentOrigin;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.NewFile;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public final class DefinitionWriter implements SecretReferences {
     private final Sources known;
     private final boolean isNew;
     private final Map<Path, Secret> secrets = new LinkedHashMap<>();
-    private final List<Sources.Origin> origins;
+    private final List<ContentOrigin> origins;
 
     private DefinitionWriter(Path file, Sources known, boolean isNew) {
         this.file = file;
@@ -110,7 +111,7 @@ public final class DefinitionWriter implements SecretReferences {
                     "two secrets would both go into the file " + name,
                     "rename one of the two files on the hosts, whose paths differ only in _ and /");
         }
-        origins.add(new Sources.Origin(
+        origins.add(new ContentOrigin(
                 where, content, Map.of("file", file.resolveSibling(name).toString())));
         return Map.of("file", name);
     }

@@ -2,6 +2,7 @@ package io.kha.internal.definition;
 
 import io.kha.ErrorCode;
 import io.kha.internal.model.Draft;
+import io.kha.internal.userfiles.ContentOrigin;
 import io.kha.internal.util.LocalPaths;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
@@ -108,7 +109,7 @@ final class EditedTrees implements SecretReferences {
                         Stream.of(each.of(content.where(), content.secret())),
                         each.origins().stream()
                                 .filter(it -> it.gave(content.secret()))
-                                .map(Sources.Origin::reference)))
+                                .map(ContentOrigin::reference)))
                 .filter(it -> !it.isEmpty() && (value instanceof Hidden || value instanceof String))
                 .findFirst();
         if (reference.isPresent()) {

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.model.ClusterParts;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.userfiles.ContentOrigin;
 import io.kha.internal.util.Lists;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -61,7 +62,7 @@ public final class PrivateDocuments {
     public static Sources among(Collection<String> settings) {
         return Sources.NONE.adding(settings.stream()
                 .filter(PrivateDocuments::takesDocument)
-                .map(setting -> new Sources.Origin(setting, "", Map.of()))
+                .map(setting -> new ContentOrigin(setting, "", Map.of()))
                 .toList());
     }
 
@@ -98,7 +99,7 @@ public final class PrivateDocuments {
     public static boolean isAt(String path, Cluster cluster) {
         var sources = ClusterSources.of(cluster);
         return sources.origins().stream()
-                .map(Sources.Origin::where)
+                .map(ContentOrigin::where)
                 .anyMatch(setting -> has(sources, setting) && isFileOf(setting, path));
     }
 

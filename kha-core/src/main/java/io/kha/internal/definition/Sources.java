@@ -1,7 +1,6 @@
 package io.kha.internal.definition;
 
-import io.kha.Secret;
-import io.kha.internal.pki.PemText;
+import io.kha.internal.userfiles.ContentOrigin;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Map;
@@ -16,18 +15,14 @@ import java.util.Map;
  * @param seen the texts of its files
  */
 public record Sources(
-        Map<String, String> names, Map<String, String> paths, List<Origin> origins, boolean confined, SeenTexts seen)
+        Map<String, String> names,
+        Map<String, String> paths,
+        List<ContentOrigin> origins,
+        boolean confined,
+        SeenTexts seen)
         implements SecretReferences {
     /** Of no document. A cluster that a program can write takes {@link #afterChange()} of it, to have its own {@link #seen()}. */
     public static final Sources NONE = new Sources(Map.of(), Map.of(), List.of(), false, new SeenTexts(null));
-
-    /** The reference by which a setting got its content. */
-    public record Origin(String where, Object content, Map<String, String> reference) {
-        boolean gave(Object secret) {
-            return content.equals(secret)
-                    || (content instanceof Secret key && PemText.of(key).equals(secret));
-        }
-    }
 
     /** The sources of a cluster that an import has made from this one. */
     public Sources copy() {
@@ -35,13 +30,13 @@ public record Sources(
     }
 
     /** Adds the origins of files that a program has read. */
-    public Sources adding(List<Origin> more) {
+    public Sources adding(List<ContentOrigin> more) {
         return more.isEmpty()
                 ? this
                 : with(Lists.concat(origins, more).stream().distinct().toList());
     }
 
-    Sources with(List<Origin> all) {
+    Sources with(List<ContentOrigin> all) {
         return new Sources(names, paths, all, confined, seen);
     }
 
@@ -54,10 +49,10 @@ public record Sources(
     @Override
     public Map<String, String> of(String where, Object secret) {
         var same = origins.stream().filter(it -> it.gave(secret)).toList();
-        var references = same.stream().map(Origin::reference).distinct().toList();
+        var references = same.stream().map(ContentOrigin::reference).distinct().toList();
         return same.stream()
                 .filter(it -> references.size() == 1 || it.where().equals(where))
-                .map(Origin::reference)
+                .map(ContentOrigin::reference)
                 .findFirst()
                 .orElse(Map.of());
     }
