@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -275,20 +274,18 @@ public final class Definition {
     }
 
     static Cluster cluster(DefinitionText definition, Wording wording) {
-        return cluster(definition, wording, UnaryOperator.identity(), _ -> {});
+        return cluster(definition, wording, UnaryOperator.identity());
     }
 
-    static Cluster cluster(
-            DefinitionText definition, Wording wording, UnaryOperator<Located> judge, Consumer<Diagnostic> warnings) {
+    static Cluster cluster(DefinitionText definition, Wording wording, UnaryOperator<Located> judge) {
         var draft = draft(definition);
         var found = definition.problems(draft).stream().map(judge).toList();
-        var errors = Diagnostics.errors(found.stream().map(Located::diagnostic).toList());
-        var problems = found.stream().map(Located::atPlace).toList();
+        var problems = found.stream().map(Located::diagnostic).toList();
+        var errors = Diagnostics.errors(problems);
         if (!errors.isEmpty()) {
-            var shown = problems.stream().filter(it -> it.severity() == Diagnostic.Severity.ERROR);
-            throw new InvalidClusterException(errors, shown.toList(), definition.name());
+            var shown = Diagnostics.errors(found.stream().map(Located::atPlace).toList());
+            throw new InvalidClusterException(errors, shown, definition.name());
         }
-        found.forEach(it -> warnings.accept(it.diagnostic()));
         return new Cluster(draft, problems, Map.of(), wording, definition.sources());
     }
 

@@ -5,10 +5,10 @@ import io.kha.internal.definition.Located;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.definition.Purpose;
 import io.kha.internal.model.DownloadEnvironment;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -111,22 +111,9 @@ public final class DefinitionFiles {
 
     /** The same with a further check, such as {@code ssh::check}. Its cluster may lack secrets and manifests, so do not plan it. */
     public List<Diagnostic> validate(Function<Cluster, List<Diagnostic>> further) {
-        var cluster = validated(_ -> {});
-        return Lists.concat(cluster.warnings(), further.apply(cluster));
-    }
-
-    /** The warnings of {@link #validate(Function)}, with their codes, files, lines and columns as data. */
-    public List<Diagnostic> diagnostics(Function<Cluster, List<Diagnostic>> further) {
-        var found = new ArrayList<Diagnostic>();
-        for (var problem : further.apply(validated(found::add))) {
-            found.add(problem.withCode(ErrorCode.INVALID_DEFINITION));
-        }
-        return List.copyOf(found);
-    }
-
-    private Cluster validated(Consumer<Diagnostic> warnings) {
         var definition = DefinitionText.read(files, secrets, wording, Purpose.VALIDATE);
-        return Definition.cluster(definition, wording, Located::strict, warnings);
+        var cluster = Definition.cluster(definition, wording, Located::strict);
+        return Lists.concat(cluster.warnings(), Diagnostics.all(ErrorCode.INVALID_DEFINITION, further.apply(cluster)));
     }
 
     /**

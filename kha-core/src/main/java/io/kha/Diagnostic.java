@@ -153,7 +153,7 @@ public record Diagnostic(
     /** Returns the problem and its remedy for a person. That of a step's failure has several lines, with the operation's output. */
     public String message() {
         if (step.isEmpty()) {
-            return joined(where, what, remedy);
+            return joined(place(), what, remedy);
         }
         var status = " (exit status " + exit + (exit == CommandAnswer.NO_TIME ? ": timed out or killed)" : ")");
         return joined(step + " failed on " + where, operation)
@@ -257,6 +257,16 @@ public record Diagnostic(
     @Override
     public String toString() {
         return check.isEmpty() ? message() : joined((severity + " " + check + " " + where).strip(), what, remedy);
+    }
+
+    /** Returns {@link #where()} after the position in a text, if that is known. */
+    private String place() {
+        var position = line.isEmpty()
+                ? ""
+                : "line " + line.getAsInt() + (column.isEmpty() ? "" : ", column " + column.getAsInt());
+        return Stream.of(line.isEmpty() ? "" : Shown.visible(source.orElse("")), position, where)
+                .filter(it -> !it.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 
     private static String joined(String... parts) {

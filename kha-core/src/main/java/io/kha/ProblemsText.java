@@ -122,7 +122,6 @@ final class ProblemsText {
     static String warnings(Plan plan) {
         var warnings = plan.diagnostics().stream()
                 .filter(it -> !it.isError() && !isCause(it) && !isEffect(it, plan) && !repeatsDisk(it, plan))
-                .map(it -> it.at("", 0, 0)) // its place already has the line
                 .distinct()
                 .sorted(Comparator.comparingInt(
                         it -> BY_HARM.indexOf(BY_HARM.contains(it.code()) ? it.code() : ErrorCode.UNKNOWN)))
@@ -156,7 +155,7 @@ final class ProblemsText {
         if (alike.stream().anyMatch(it -> !it.where().equals(first.where()))) {
             return ProblemLayout.all(alike, List.of());
         }
-        var where = first.code().equals(ErrorCode.POSTPONED) ? "" : first.where(); // the code says it
+        var where = first.code().equals(ErrorCode.POSTPONED) ? "" : ProblemLayout.place(first); // the code says it
         return ProblemLayout.block(ProblemLayout.label(first), where, ProblemLayout.what(alike), first.remedies());
     }
 

@@ -82,6 +82,26 @@ class PlanWarningsTest {
     }
 
     @Test
+    void aDefinitionsWarningHasItsPositionAsData_andShowsItOnce() {
+        var cluster = Definition.parse("""
+                name: prod
+                kubernetes: 1.36.2
+                masters: [10.0.0.1]
+                network: {bridge: 10.244.0.0/16}
+                kubeadm: {kubelet: {maxPods: many}}
+                """);
+        var warning = cluster.warnings().getFirst();
+        assertEquals("kubeadm.kubelet.maxPods", warning.where());
+        assertEquals(ErrorCode.INVALID_KUBELET_VALUE, warning.code());
+        assertTrue(warning.message().startsWith("line 5, column 21, kubeadm.kubelet.maxPods: "), warning::message);
+        var text = Messages.of(List.of(warning));
+        assertTrue(text.contains("  --> line 5:21: kubeadm.kubelet.maxPods\n"), text);
+        var warned = Plans.of(cluster, List.of(), List.of(), 0, List.of()).plus(cluster.warnings());
+        assertTrue(warned.summary().contains(text), warned::summary);
+        assertEquals(cluster.warnings(), Plan.read(cluster, warned.toJson()).diagnostics());
+    }
+
+    @Test
     void errorsComeBeforeAllWarnings() {
         var refused = plan.plus(List.of(Diagnostic.error("", "bad", "fix").withCode(ErrorCode.DRIFT)));
         assertTrue(refused.summary().startsWith(refused + "\nerror[drift]: bad\n"), refused::summary);

@@ -62,7 +62,7 @@ final class Validate extends Subcommand {
 
     private List<Diagnostic> trusted() {
         var ssh = login.ssh(terminal().environment());
-        return files().diagnostics(ssh::check);
+        return files().validate(ssh::check);
     }
 
     /** Nothing is contacted, so any address may be named. Variables and URLs give warnings, as when they are missing. */

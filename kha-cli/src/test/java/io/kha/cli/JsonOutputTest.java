@@ -213,11 +213,11 @@ class JsonOutputTest {
         fleet.hosts().forEach(fleet::crash);
         var all = fails("apply", "refused", ErrorCode.HOST_UNREACHABLE).path("diagnostics");
         var warning = all.findParents("where").stream()
-                .filter(it -> it.path("where").asString().startsWith("line 2"))
+                .filter(it -> it.path("where").asString().startsWith("endpoint"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(all));
         assertEquals(2, warning.path("line").asInt());
-        assertTrue(warning.path("where").asString().contains("column " + warning.path("column")), all::toString);
+        assertTrue(warning.path("column").asInt() > 1, all::toString);
         assertTrue(warning.path("source").asString().endsWith("cluster.yaml"), all::toString);
         Files.writeString(folder.resolve("plan.json"), kha(1, "plan").toString());
         fails("apply ./plan.json", "refused", ErrorCode.STALE_PLAN);

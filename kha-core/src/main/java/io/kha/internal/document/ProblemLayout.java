@@ -134,10 +134,8 @@ public final class ProblemLayout {
         return it.what() + "\n" + it.remedy();
     }
 
-    private static String place(Diagnostic it) {
-        if (it.where().contains("line " + it.line().orElse(0) + ",")) {
-            return it.where(); // a definition's warning names its position in its place
-        }
+    /** The position in a text, and the host or setting. */
+    public static String place(Diagnostic it) {
         var position = it.line().isEmpty()
                 ? it.source().orElse("")
                 : it.source().map(file -> file + ":").orElse("line ")

@@ -67,7 +67,8 @@ public record SavedProblem(
     public Diagnostic read(List<Diagnostic> ofDefinition) {
         var read = read();
         var at = ofDefinition.stream()
-                .filter(it -> it.where().equals(where))
+                .filter(it -> it.where().equals(where)
+                        && (it.code().equals(read.code()) || read.code().equals(ErrorCode.INVALID_DEFINITION)))
                 .findFirst()
                 .orElse(read);
         return read.at(at.source().orElse(""), at.line().orElse(0), at.column().orElse(0));
