@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.definition.Environment;
 import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Logins;
@@ -10,7 +11,6 @@ import io.kha.internal.util.NoBreakSpaces;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlDocuments;
-import io.kha.internal.util.YamlTrees;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -57,7 +57,7 @@ final class KubeconfigFile {
                 NewFile.whole(
                         file,
                         "kubeconfig",
-                        part -> NewFile.synced(part, YamlTrees.write(all)),
+                        part -> NewFile.synced(part, DocumentText.plainYaml(all)),
                         StandardCopyOption.ATOMIC_MOVE);
                 return context;
             } finally {

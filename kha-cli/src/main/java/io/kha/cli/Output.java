@@ -2,7 +2,7 @@ package io.kha.cli;
 
 import io.kha.ErrorCode;
 import io.kha.KhaException;
-import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.DocumentText;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -50,9 +50,7 @@ final class Output {
         if (json && !printed) {
             var last =
                     document != null ? document : new KhaException(ErrorCode.INTERRUPTED, "a signal has stopped kha");
-            var text = last instanceof String written
-                    ? written
-                    : JsonTrees.JSON.valueToTree(last).toPrettyString();
+            var text = last instanceof String written ? written : DocumentText.json(last);
             printed = true;
             out.accept(text.replace("\r\n", "\n").stripTrailing() + "\n");
         }

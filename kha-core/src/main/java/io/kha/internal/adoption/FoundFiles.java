@@ -14,6 +14,7 @@ import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
+import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
@@ -255,7 +256,7 @@ public final class FoundFiles {
                             .filter(plugin -> !isPodSecurity(plugin))
                             .toList());
         }
-        return rest.path("plugins").isEmpty() ? "" : JsonTrees.pretty(rest);
+        return rest.path("plugins").isEmpty() ? "" : DocumentText.json(rest);
     }
 
     /** The policy is set unless it is that of hardening. The volume of its log follows from it. */

@@ -6,7 +6,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 import io.kha.Diagnostic;
 import io.kha.Version;
 import io.kha.internal.releases.Architecture;
-import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +74,7 @@ public record Index(
         root.set("withoutImages", JSON.valueToTree(leftOut));
         root.set("packages", JSON.valueToTree(packages));
         BundleText.addWarnings(root, warnings);
-        return JsonTrees.pretty(root) + "\n";
+        return DocumentText.json(root) + "\n";
     }
 
     static JsonNode tree(byte[] json) {

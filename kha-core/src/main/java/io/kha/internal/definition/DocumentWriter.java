@@ -1,6 +1,6 @@
 package io.kha.internal.definition;
 
-import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.DocumentText;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,7 +40,7 @@ final class DocumentWriter {
     }
 
     static String json(Map<String, Object> document) {
-        return JsonTrees.indented(document, Spacing.BOTH).replace(NO_BREAK, "\\u00a0");
+        return DocumentText.json(document, Spacing.BOTH).replace(NO_BREAK, "\\u00a0");
     }
 
     private static Node node(Object value, int depth) {

@@ -16,6 +16,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.RunFailedException;
 import io.kha.Version;
+import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.RecordIntrospector;
 import io.kha.transport.TransportException;
@@ -71,11 +72,11 @@ public final class ResultJson {
     private ResultJson() {}
 
     public static String text(JsonDocument value) {
-        var tree = JsonTrees.JSON.valueToTree(value.toMap());
+        var keys = value.toMap();
         return switch (value) {
-            case ClusterStatus _, DownloadReport _ -> JsonTrees.pretty(tree) + "\n";
-            case DrillReport _ -> JsonTrees.pretty(tree);
-            default -> tree.toString();
+            case ClusterStatus _, DownloadReport _ -> DocumentText.json(keys) + "\n";
+            case DrillReport _ -> DocumentText.json(keys);
+            default -> JsonTrees.JSON.writeValueAsString(keys);
         };
     }
 

@@ -9,6 +9,7 @@ import io.kha.Hardening;
 import io.kha.Manifests;
 import io.kha.internal.userfiles.ManifestSecrets;
 import io.kha.internal.userfiles.ReadErrors;
+import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.NameForms;
@@ -62,7 +63,7 @@ public final class PodSecurity {
         var defaults = configuration.putObject("defaults");
         Stream.of("enforce", "warn", "audit").forEach(mode -> defaults.put(mode, hardening.podSecurity()));
         exempt(draft, hardening).forEach(configuration.putObject("exemptions").putArray("namespaces")::add);
-        return JsonTrees.pretty(document);
+        return DocumentText.json(document);
     }
 
     /** The namespaces in which no standard is enforced, whatever their labels. */

@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.JsonTrees;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,6 +137,6 @@ public final class DockerSettings {
     }
 
     private static String text(ObjectNode fields) {
-        return JsonTrees.indented(fields, Separators.Spacing.AFTER);
+        return DocumentText.json(fields, Separators.Spacing.AFTER);
     }
 }

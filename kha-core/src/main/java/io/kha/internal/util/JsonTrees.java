@@ -8,10 +8,7 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonFactoryBuilder;
-import tools.jackson.core.util.DefaultIndenter;
-import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.JsonRecyclerPools;
-import tools.jackson.core.util.Separators;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
@@ -21,7 +18,7 @@ import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLFactoryBuilder;
 
 /**
- * Reads and writes JSON. The settings are those of Jackson 2, because stored files and the digests on hosts depend on the exact text.
+ * Reads and writes JSON; {@link DocumentText} has the layouts. The settings are those of Jackson 2, because stored files and the digests on hosts depend on the exact text.
  *
  * <p>Most trees come from other programs, and may have any type anywhere. Jackson's accessors throw on an unexpected type unless they get a
  * default, so use the methods here, or an accessor with a default.
@@ -79,21 +76,6 @@ public final class JsonTrees {
         } catch (JacksonException e) {
             throw new IOException(e.getOriginalMessage(), e);
         }
-    }
-
-    /** Writes JSON with each field and each item on a line of its own, and a line end after it. */
-    public static String indented(Object value, Separators.Spacing colon) {
-        var lines = new DefaultIndenter("  ", "\n");
-        var printer = new DefaultPrettyPrinter(
-                        Separators.createDefaultInstance().withObjectNameValueSpacing(colon))
-                .withObjectIndenter(lines)
-                .withArrayIndenter(lines);
-        return JSON.writer().with(printer).writeValueAsString(value) + "\n";
-    }
-
-    /** Writes JSON with each field on a line of its own. Lines end with LF on every system. */
-    public static String pretty(JsonNode tree) {
-        return LineEndings.toLf(tree.toPrettyString());
     }
 
     /** Parses a text; a missing node if it is not JSON. */

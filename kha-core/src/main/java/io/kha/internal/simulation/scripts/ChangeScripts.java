@@ -19,6 +19,7 @@ import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.internal.util.Base64Text;
+import io.kha.internal.util.DocumentText;
 import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -123,7 +124,7 @@ record ChangeScripts(SimulatedHost host) {
         var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/" + configMap);
         var old = objects.get(path);
         var map = old == null ? Json.object() : old.deepCopy();
-        map.withObject("/data").put(key, Json.yaml(document));
+        map.withObject("/data").put(key, DocumentText.yaml(document));
         objects.put(path, map);
     }
 
@@ -193,7 +194,8 @@ record ChangeScripts(SimulatedHost host) {
             var domain = asText(document(script, "ClusterConfiguration").at("/networking/dnsDomain"));
             host.write(
                     Kubelet.CONFIG,
-                    Json.yaml(Json.read(asText(stored.at("/data/kubelet"))).put("clusterDomain", domain)));
+                    DocumentText.yaml(
+                            Json.read(asText(stored.at("/data/kubelet"))).put("clusterDomain", domain)));
         }
         if (arguments.size() > 2) {
             var note = Notes.SETTINGS + "kubelet-flag-names"; // whatever a definition has ever named is replaced

@@ -3,8 +3,8 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.DocumentText;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.JsonText;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -47,7 +47,8 @@ final class ClusterInfoEndpoint extends ApiStep {
                         "server is " + String.join(", ", servers),
                         point(
                                 server,
-                                Content.of(JsonText.of(Map.of("data", Map.of(KEY, Servers.at(server, kubeconfig)))))));
+                                Content.of(DocumentText.gson(
+                                        Map.of("data", Map.of(KEY, Servers.at(server, kubeconfig)))))));
     }
 
     @Override

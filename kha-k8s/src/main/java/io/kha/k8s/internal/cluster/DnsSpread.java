@@ -4,9 +4,9 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.Wait;
-import io.kha.k8s.internal.json.JsonText;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
@@ -102,7 +102,7 @@ final class DnsSpread extends ApiStep {
                         ? "a pod is on a node that no longer exists"
                         : "all " + pods.all().size() + " pods are on "
                                 + pods.onlyNode().orElseThrow(),
-                roll(Content.of(JsonText.of(template(deployment.get(), label)))),
+                roll(Content.of(DocumentText.gson(template(deployment.get(), label)))),
                 await("the restarted DNS is Ready", PODS + "," + LABEL + "%3D" + label, replicas),
                 await(REST, PODS, replicas));
     }

@@ -2,8 +2,8 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ManagedFields;
+import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.TextDigest;
-import io.kha.k8s.internal.json.JsonText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,7 +55,7 @@ record KubeProxyConfig(Map<String, String> data) {
 
     /** The digest of all of it. */
     String digest() {
-        return TextDigest.of(JsonText.of(new TreeMap<>(data)));
+        return TextDigest.of(DocumentText.gson(new TreeMap<>(data)));
     }
 
     private String kubeconfig() {

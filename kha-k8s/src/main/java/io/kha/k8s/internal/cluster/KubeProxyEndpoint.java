@@ -3,7 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
-import io.kha.k8s.internal.json.JsonText;
+import io.kha.internal.util.DocumentText;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -85,6 +85,6 @@ final class KubeProxyEndpoint extends ApiStep {
     }
 
     private static Content json(Object tree) {
-        return Content.of(JsonText.of(tree));
+        return Content.of(DocumentText.gson(tree));
     }
 }

@@ -4,8 +4,8 @@ import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.releases.KubeProxyFlags;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.DocumentText;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.JsonText;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -73,6 +73,6 @@ final class KubeProxySettings extends ApiStep {
         return ObjectOps.strategic(
                 "start kube-proxy with its settings",
                 KubeProxyEndpoint.DAEMON_SET,
-                Content.of(JsonText.of(Map.of("spec", Map.of("template", template)))));
+                Content.of(DocumentText.gson(Map.of("spec", Map.of("template", template)))));
     }
 }

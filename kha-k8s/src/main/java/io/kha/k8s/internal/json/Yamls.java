@@ -3,9 +3,9 @@ package io.kha.k8s.internal.json;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.YamlDocuments;
-import io.kha.internal.util.YamlTrees;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
@@ -77,6 +77,6 @@ public final class Yamls {
 
     /** A document in block style. */
     public static String write(Doc doc) {
-        return YamlTrees.write(JSON.convertValue(doc.node(), Object.class));
+        return DocumentText.plainYaml(JSON.convertValue(doc.node(), Object.class));
     }
 }
