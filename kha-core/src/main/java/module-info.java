@@ -61,6 +61,7 @@ module io.kha.core {
     opens io.kha.internal.document to
             tools.jackson.databind;
 
+    uses io.kha.internal.step.StatusParts;
     uses io.kha.step.ClusterApi;
     uses io.kha.internal.step.StandardSteps;
 

@@ -9,12 +9,12 @@ import io.kha.internal.operations.HostNames;
 import io.kha.internal.operations.TakeOver;
 import io.kha.internal.progress.Meter;
 import io.kha.internal.recipe.backup.SnapshotName;
+import io.kha.internal.step.Source;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Recipe;
-import io.kha.step.Source;
 import io.kha.transport.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -733,7 +733,7 @@ public final class Kha implements AutoCloseable {
         }
 
         /** Sets the source of time, random numbers and keys. The default is the transport's clock and this machine's random numbers. */
-        public Builder source(Source source) {
+        Builder source(Source source) {
             options.source = Objects.requireNonNull(source, "source");
             return this;
         }

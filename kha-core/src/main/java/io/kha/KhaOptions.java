@@ -1,10 +1,10 @@
 package io.kha;
 
 import io.kha.internal.definition.Environment;
+import io.kha.internal.step.Source;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Recipe;
-import io.kha.step.Source;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.pki.PkiProbe;
 import io.kha.internal.recipe.StandardChecks;
 import io.kha.internal.recipe.node.PoolsCheck;
+import io.kha.internal.step.Providers;
 import io.kha.internal.step.StatusPart;
 import io.kha.internal.step.StatusParts;
 import io.kha.internal.util.Libraries;
@@ -33,8 +34,8 @@ final class KhaSetup {
             checks.addAll(api.checks());
             checks.add(new PoolsCheck());
         }
-        if (api instanceof StatusParts it) {
-            parts.addAll(it.statusParts());
+        if (api != null) {
+            Providers.find(StatusParts.class).ifPresent(it -> parts.addAll(it.statusParts()));
         }
         checks.addAll(options.checks);
     }

@@ -2,7 +2,6 @@ package io.kha.step;
 
 import io.kha.Host;
 import io.kha.transport.ApiAnswer;
-import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import io.kha.transport.UnitState;
@@ -50,11 +49,6 @@ public interface Seen {
     /** Returns the state of a systemd unit. */
     default UnitState unit(String name) {
         return get(new Read.Unit(name));
-    }
-
-    /** Returns the answer of a command that changes nothing. */
-    default CommandAnswer command(String... argv) {
-        return get(Read.command(argv));
     }
 
     /** Returns the answer of the Kubernetes API to a GET request. */

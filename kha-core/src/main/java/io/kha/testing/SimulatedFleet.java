@@ -5,7 +5,6 @@ import io.kha.Host;
 import io.kha.Vip;
 import io.kha.internal.simulation.base.MadeUpAddresses;
 import io.kha.internal.simulation.etcd.EtcdClusters;
-import io.kha.internal.simulation.faults.Faults;
 import io.kha.internal.simulation.folder.KeptFleet;
 import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.Files;
@@ -284,11 +283,6 @@ public final class SimulatedFleet implements Transport {
      */
     public void killAt(Predicate<Point> where) {
         changing(() -> parts.faults.addDeath(where));
-    }
-
-    /** Lets things go wrong at random points. What strikes on a host depends on the seed and on what is done on that host alone. */
-    public void failAtRandom(long seed, double probability, Fault fault) {
-        failAlways(Faults.random(seed, probability), fault);
     }
 
     /**

@@ -8,7 +8,6 @@ import io.kha.internal.simulation.host.Portrait;
 import io.kha.internal.simulation.scripts.RedHatPrograms;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
-import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.FileState;
 import io.kha.transport.PackageState;
@@ -19,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 
 /**
  * A Linux host in memory, to look at and to change by hand. It starts as a bare Debian: nothing of Kubernetes, no container runtime.
@@ -144,16 +142,6 @@ public final class SimulatedHost {
         fleet.changing(() -> parts.units.stop(unit));
     }
 
-    /** Lets a unit's main process die for good: its state is {@code failed}. */
-    public void fail(String unit) {
-        fleet.changing(() -> parts.units.fail(unit));
-    }
-
-    /** The programs that run as units, by unit. */
-    public Map<String, Launch> running() {
-        return fleet.locked(parts.units::launches);
-    }
-
     /** The state of a package. */
     public PackageState installed(String name) {
         return fleet.locked(() -> parts.packages.state(name));
@@ -162,11 +150,6 @@ public final class SimulatedHost {
     /** Installs a package at a version, {@code "*"} being the repository's. */
     public void install(String name, String version) {
         fleet.changing(() -> parts.packages.install(Map.of(name, version), false));
-    }
-
-    /** Removes a package with its programs and units. */
-    public void uninstall(String name) {
-        fleet.changing(() -> parts.packages.remove(name));
     }
 
     /** The value of a kernel setting; empty when the kernel has none. */
@@ -179,11 +162,6 @@ public final class SimulatedHost {
         fleet.changing(() -> parts.kernel.give(key, value));
     }
 
-    /** The kernel modules that are loaded. */
-    public SortedSet<String> modules() {
-        return fleet.locked(parts.kernel::modules);
-    }
-
     /** Whether an engine holds an image. */
     public boolean hasImage(Engine engine, String image) {
         return fleet.locked(() -> parts.containers.images(engine).names().contains(image));
@@ -194,64 +172,14 @@ public final class SimulatedHost {
         fleet.changing(() -> parts.containers.addImage(engine, image));
     }
 
-    /** Takes an image from an engine. */
-    public void removeImage(Engine engine, String image) {
-        fleet.changing(() -> parts.containers.removeImage(engine, image));
-    }
-
-    /** The state of a Docker container. */
-    public ContainerState container(String name) {
-        return fleet.locked(() -> parts.containers.state(name));
-    }
-
-    /** The programs that run in Docker containers, by container. */
-    public Map<String, Launch> containers() {
-        return fleet.locked(parts.containers::launches);
-    }
-
-    /** Starts a Docker container that is there. */
-    public void startContainer(String name) {
-        fleet.changing(() -> parts.containers.start(name));
-    }
-
-    /** Stops a Docker container. */
-    public void stopContainer(String name) {
-        fleet.changing(() -> parts.containers.stop(name));
-    }
-
-    /** Removes a Docker container. */
-    public void removeContainer(String name) {
-        fleet.changing(() -> parts.containers.remove(name));
-    }
-
     /** The holder of the host's lease; empty for nobody. */
     public String holder() {
         return fleet.locked(() -> parts.lease.holder());
     }
 
-    /** The epoch of the last lease. */
-    public long epoch() {
-        return fleet.locked(() -> parts.lease.epoch());
-    }
-
     /** Every path with kind, mode, owner and digest, for comparing. */
     public Map<String, String> snapshot() {
         return fleet.locked(parts.files::snapshot);
-    }
-
-    /** Whether a program can be started: by an absolute path, or by a name that is in a directory of programs. */
-    public boolean hasProgram(String program) {
-        return fleet.locked(() -> parts.hasProgram(program));
-    }
-
-    /** Whether its disk is full. */
-    public boolean diskFull() {
-        return fleet.locked(parts.files::full);
-    }
-
-    /** Whether a container engine runs and answers. */
-    public boolean answers(Engine engine) {
-        return fleet.locked(() -> parts.containers.answers(engine));
     }
 
     /** The time of the host's clock: the fleet's, unless {@link #skew} set it apart. */

@@ -27,7 +27,6 @@ public sealed interface Op {
             case Sysctl(var key, var value) -> "sysctl " + key + "=" + value;
             case LoadModule(var name) -> "modprobe " + name;
             case Install install -> install.inWords();
-            case RunContainer(var spec) -> "docker run " + spec.name() + " " + spec.image();
             case Exec exec -> CommandText.of(exec.argv, exec.input instanceof Content.Text(var text) ? text : "");
             case Await wait -> "wait until " + wait.what;
             case Api request -> request.what;
@@ -58,7 +57,6 @@ public sealed interface Op {
             case WriteFile file -> Duration.ofSeconds(60 + file.content.size() / 200_000);
             case Unit _ -> Duration.ofMinutes(2);
             case Install _ -> Duration.ofMinutes(15);
-            case RunContainer _ -> Duration.ofMinutes(3);
             case Exec exec -> exec.limit;
             case Await wait -> wait.deadline;
             default -> Duration.ofSeconds(60);
@@ -164,9 +162,6 @@ public sealed interface Op {
                             + (source.isEmpty() ? "" : ", after apt update of " + source);
         }
     }
-
-    /** Runs a Docker container in the host's network. Replaces a container of the same name. */
-    record RunContainer(ContainerSpec spec) implements Op {}
 
     /**
      * Runs a program.

@@ -55,9 +55,6 @@ public sealed interface Read<A> {
     /** The value of a kernel setting, such as {@code net.ipv4.ip_forward}; empty if the kernel does not have the setting. */
     record Sysctl(String key) implements Read<String> {}
 
-    /** The state of a Docker container. */
-    record Container(String name) implements Read<ContainerState> {}
-
     /**
      * The answer of a command that changes nothing. The command runs without a shell and without input. Output after 256 KiB is cut off.
      *

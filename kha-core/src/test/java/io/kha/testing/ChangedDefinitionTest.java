@@ -13,6 +13,7 @@ import io.kha.Programs;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.faults.Observer;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -150,7 +151,7 @@ class ChangedDefinitionTest {
     @Test
     void anEtcdThatIsGoneFromAMemberIsPutBack() {
         var lab = Lab.built();
-        lab.fleet.host("ip-10-0-0-2").uninstall("etcd-server");
+        HostParts.of(lab.fleet.host("ip-10-0-0-2")).packages.remove("etcd-server");
         assertEquals("", problems(lab, lab.cluster));
         assertEquals(
                 List.of("etcd/program@ip-10-0-0-2"),

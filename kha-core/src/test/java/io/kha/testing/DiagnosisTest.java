@@ -20,6 +20,7 @@ import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.fixtures.Archives;
+import io.kha.internal.simulation.host.HostParts;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ class DiagnosisTest {
     void itChangesNothingAndTakesFourExecutionsAndNoLock() throws IOException {
         var lab = Lab.built();
         var before = lab.fleet.hosts().stream()
-                .map(h -> List.of(h.snapshot(), h.epoch()))
+                .map(h -> List.of(h.snapshot(), HostParts.of(h).lease.epoch()))
                 .toList();
         lab.fleet.forget();
 
@@ -79,7 +80,7 @@ class DiagnosisTest {
         assertEquals(
                 before,
                 lab.fleet.hosts().stream()
-                        .map(h -> List.of(h.snapshot(), h.epoch()))
+                        .map(h -> List.of(h.snapshot(), HostParts.of(h).lease.epoch()))
                         .toList());
         lab.cluster
                 .hosts()

@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.internal.simulation.faults.Faults;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.step.RunState;
 import io.kha.transport.Batch;
@@ -138,7 +139,7 @@ class FaultsTest {
 
     private static List<Executed> randomRun(long seed) throws InterruptedException {
         var sim = new Sim();
-        sim.fleet.failAtRandom(seed, 0.3, Fault.exit(1, "by chance"));
+        sim.fleet.failAlways(Faults.random(seed, 0.3), Fault.exit(1, "by chance"));
         for (int i = 0; i < 40; i++) {
             sim.run(write("/opt/" + i));
         }

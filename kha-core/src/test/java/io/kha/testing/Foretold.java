@@ -78,7 +78,7 @@ record Foretold(String place, Map<String, Object> facts, boolean later) {
         } else if (op instanceof InternalOp.LoadImages l) {
             facts.putAll(Map.of(
                     "kind", "images", "engine", l.engine().name(), "what", "load " + String.join(", ", l.names())));
-        } else if (op instanceof Op.RunContainer c) {
+        } else if (op instanceof InternalOp.RunContainer c) {
             facts.putAll(Map.of(
                     "kind",
                     "container",

@@ -3,10 +3,10 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.Secret;
+import io.kha.internal.step.ContainerSpec;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.RunState;
-import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.Engine;
@@ -148,7 +148,7 @@ class HostOperationsTest {
                 new Op.LoadModule("br_netfilter"),
                 new Op.Sysctl("net.ipv4.ip_forward", "1"),
                 new Op.Sysctl("vm.swappiness", "1"),
-                new Op.RunContainer(
+                new InternalOp.RunContainer(
                         new ContainerSpec("web", "nginx:1", List.of(), Map.of(), Map.of("io.kha.config", "d"))),
                 write("/etc/sysctl.d/k.conf", "net.ipv4.ip_forward = 1\n"),
                 write("/run/x", "")));
@@ -160,10 +160,10 @@ class HostOperationsTest {
         assertEquals("60", sim.read(new Read.Sysctl("vm.swappiness")));
         assertEquals("", sim.read(new Read.Sysctl("net.bridge.bridge-nf-call-iptables")));
         assertFalse(sim.read(Read.file("/run/x")).exists());
-        assertTrue(sim.read(new Read.Container("web")).running());
+        assertTrue(sim.read(new InternalRead.Container("web")).running());
         assertEquals(
                 Map.of("io.kha.config", "d"),
-                sim.read(new Read.Container("web")).labels());
+                sim.read(new InternalRead.Container("web")).labels());
     }
 
     @Test

@@ -104,8 +104,8 @@ final class Invariants implements Observer {
         var all = new ArrayList<String>();
         ran.forEach(argv -> all.add(String.join(" ", argv)));
         for (var host : fleet.hosts()) {
-            host.running().values().forEach(launch -> all.add(launch.toString()));
-            host.containers().values().forEach(launch -> all.add(launch.toString()));
+            HostParts.of(host).units.launches().values().forEach(launch -> all.add(launch.toString()));
+            HostParts.of(host).containers.launches().values().forEach(launch -> all.add(launch.toString()));
         }
         return all;
     }
@@ -133,9 +133,9 @@ final class Invariants implements Observer {
     @Override
     public void before(SimulatedHost host, Op op, long epoch) {
         long last = epochs.merge(host.name(), epoch, Math::max);
-        if (epoch < Math.max(last, host.epoch())) {
+        if (epoch < Math.max(last, HostParts.of(host).lease.epoch())) {
             broken("writers: " + host + ": \"" + op.describe() + "\" by the writer of epoch " + epoch + ", while it is "
-                    + Math.max(last, host.epoch()));
+                    + Math.max(last, HostParts.of(host).lease.epoch()));
         }
         var before = EtcdClusters.in(fleet).strength();
         underWay.push(new Before(host, op, before, Authorities.of(host)));

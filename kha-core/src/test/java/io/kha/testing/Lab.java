@@ -8,6 +8,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Diagnostic;
 import io.kha.Endpoint;
+import io.kha.Hooks;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
@@ -17,6 +18,7 @@ import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.kubernetes.ApiVerbs;
 import io.kha.internal.simulation.kubernetes.LoadedCertificates;
 import io.kha.internal.step.InternalOp;
+import io.kha.internal.step.Source;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -24,7 +26,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Source;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Connection;
@@ -134,7 +135,7 @@ final class Lab {
     Kha kha(Transport transport, int number, Consumer<Kha.Builder> more) {
         var used = new int[1];
         return Kha.over(transport, o -> {
-            more.accept(o.executor(Runnable::run).api(API).source(new Source() {
+            more.accept(Hooks.source(o.executor(Runnable::run).api(API), new Source() {
                 private final SecureRandom random = seeded(number);
 
                 @Override

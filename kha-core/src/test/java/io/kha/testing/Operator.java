@@ -12,6 +12,7 @@ import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.Version;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -347,7 +348,7 @@ final class Operator {
             switch (words.getFirst()) {
                 case "rm" -> words.subList(2, words.size()).forEach(host::delete);
                 case "systemctl" -> host.stop(last);
-                case "docker" -> host.removeContainer(last);
+                case "docker" -> HostParts.of(host).containers.remove(last);
                 default ->
                     site.fleet.changing(() -> assertTrue(
                             site.fleet

@@ -19,6 +19,7 @@ import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.internal.nodes.Runtimes;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.transport.Op;
 import java.util.List;
 import java.util.Map;
@@ -102,8 +103,9 @@ class ProxyTest {
         assertEquals(version.equals("1.20.2"), fleet.log().toString().contains("script drain"));
         assertEquals(
                 "http://corp%5Cme:sesame%27%40%20%C3%BC@proxy.example.org:3128",
-                fleet.host(MASTER)
-                        .running()
+                HostParts.of(fleet.host(MASTER))
+                        .units
+                        .launches()
                         .get(Runtimes.unit(small.runtime()))
                         .environment()
                         .get("HTTPS_PROXY"));

@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import io.kha.Host;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.step.ImageList;
 import io.kha.internal.step.InternalRead;
 import io.kha.transport.CommandAnswer;
@@ -137,7 +138,7 @@ final class RealHosts {
             }
             case "delete" -> host.delete(first);
             case "stop" -> host.stop(first);
-            case "docker-stop" -> host.stopContainer(first);
+            case "docker-stop" -> HostParts.of(host).containers.stop(first);
             default -> throw new IllegalArgumentException(line.toString());
         }
     }

@@ -15,6 +15,7 @@ import io.kha.internal.render.EtcdGuard;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdCluster;
 import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
@@ -195,7 +196,7 @@ final class Site {
         var host = fleet.host(name);
         fleet.crash(host);
         unmounted.remove(name);
-        Stream.of("kha-etcd", "kha-nginx").forEach(host::removeContainer);
+        Stream.of("kha-etcd", "kha-nginx").forEach(HostParts.of(host).containers::remove);
         Stream.of("/etc/kubernetes", "/etc/kha", "/etc/cni/net.d", "/var/lib/kha", "/var/lib/kubelet", DATA)
                 .forEach(host::delete);
         host.below("/etc/systemd/system").stream()

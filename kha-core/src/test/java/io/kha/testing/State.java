@@ -3,6 +3,7 @@ package io.kha.testing;
 import io.kha.fixtures.HistoryWrites;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import java.util.List;
 import java.util.Map;
@@ -31,16 +32,21 @@ final class State {
                     host + " " + FLAG_NAMES,
                     (_, what) -> withoutDigest(what) + " "
                             + host.text(FLAG_NAMES).lines().distinct().toList());
-            host.running()
+            HostParts.of(host)
+                    .units
+                    .launches()
                     .keySet()
                     .forEach(name ->
                             all.put(host + " unit " + name, host.unit(name).toString()));
-            host.containers()
+            HostParts.of(host)
+                    .containers
+                    .launches()
                     .keySet()
                     .forEach(name -> all.put(
-                            host + " container " + name, host.container(name).toString()));
+                            host + " container " + name,
+                            HostParts.of(host).containers.state(name).toString()));
             if (host.file("/var/lib/kha/cluster").exists()) { // a host that was reset has them until it boots
-                all.put(host + " modules", host.modules().toString());
+                all.put(host + " modules", HostParts.of(host).kernel.modules().toString());
             }
             all.put(host + " routes", host.parts().routes.toString());
         }

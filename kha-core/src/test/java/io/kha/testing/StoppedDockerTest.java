@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.ContainerRuntime;
 import io.kha.Etcd;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.transport.Op;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +44,8 @@ class StoppedDockerTest {
         }
         site.fleet.host("h1").start("docker.service");
         site.apply(asUnit);
-        assertFalse(site.fleet.host("h1").container("kha-etcd").exists());
+        assertFalse(
+                HostParts.of(site.fleet.host("h1")).containers.state("kha-etcd").exists());
         assertEquals("[]", site.findings(asUnit));
     }
 

@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import io.kha.internal.simulation.faults.Observer;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.transport.Op;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,7 +33,7 @@ final class WriterAudit implements Observer {
     /** A controller stands still; it may be in the middle of a request to the API, which is then on its way. */
     void stands(@Nullable Op request) {
         sent = request;
-        fleet.hosts().forEach(host -> epochs.put(host, host.epoch()));
+        fleet.hosts().forEach(host -> epochs.put(host, HostParts.of(host).lease.epoch()));
     }
 
     /** Whoever had the right to write is done: nobody writes from here on. */
@@ -45,7 +46,8 @@ final class WriterAudit implements Observer {
     /** The same, for one that was cut off from some hosts: nobody but it writes to those that it had since the other stood still. */
     void holdsStillWhereItWas() {
         fleet.hosts().stream()
-                .filter(host -> epochs.getOrDefault(host, 0L) == host.epoch())
+                .filter(host -> epochs.getOrDefault(host, 0L)
+                        == HostParts.of(host).lease.epoch())
                 .forEach(others::add);
         apart = true;
         holdsStill();
@@ -91,9 +93,9 @@ final class WriterAudit implements Observer {
 
     @Override
     public void before(SimulatedHost host, Op op, long epoch) {
-        if (epoch != host.epoch()) {
+        if (epoch != HostParts.of(host).lease.epoch()) {
             broken(host + ": \"" + op.describe() + "\" by the writer of epoch " + epoch + ", while it is "
-                    + host.epoch());
+                    + HostParts.of(host).lease.epoch());
         }
         if (still() && op.changes() && !others.contains(host)) { // to wait is to look
             broken(host + ": \"" + op.describe() + "\" by one that was taken over");

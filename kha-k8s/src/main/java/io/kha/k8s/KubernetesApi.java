@@ -3,8 +3,6 @@ package io.kha.k8s;
 import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.Secret;
-import io.kha.internal.step.StatusPart;
-import io.kha.internal.step.StatusParts;
 import io.kha.k8s.internal.client.ApiConnection;
 import io.kha.k8s.internal.client.Deadlines;
 import io.kha.k8s.internal.client.Direct;
@@ -38,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An answer may have 64 MiB, which thousands of nodes or pods fit in; what is larger is not kept, and the error says what was asked.
  */
-public final class KubernetesApi implements ClusterApi, StatusParts {
+public final class KubernetesApi implements ClusterApi {
     private final @Nullable ApiClient callers;
     private final Deadlines deadlines;
     private final ApiRecipe recipe = new ApiRecipe();
@@ -106,12 +104,6 @@ public final class KubernetesApi implements ClusterApi, StatusParts {
     @Override
     public List<Check> checks() {
         return recipe.checks();
-    }
-
-    /** @hidden */
-    @Override
-    public List<StatusPart> statusParts() {
-        return ApiRecipe.statusParts();
     }
 
     @Override

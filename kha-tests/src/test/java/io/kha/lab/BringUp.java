@@ -2,6 +2,7 @@ package io.kha.lab;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.kha.Event;
+import io.kha.Hooks;
 import io.kha.Kha;
 import io.kha.Secret;
 import io.kha.examples.Lab;
@@ -33,7 +34,7 @@ final class BringUp {
         var ssh = ssh(lab);
         var file = System.getProperty("bringup.keys");
         var keys = file == null ? null : KeptKeys.in(Path.of(file), ssh.clock());
-        try (var kha = keys == null ? Kha.over(ssh) : Kha.over(ssh, k -> k.source(keys))) {
+        try (var kha = keys == null ? Kha.over(ssh) : Kha.over(ssh, k -> Hooks.source(k, keys))) {
             var plan = kha.plan(lab.cluster());
             say(plan.diff());
             var saved = System.getProperty("bringup.plan");

@@ -1,6 +1,6 @@
 package io.kha.lab;
 
-import io.kha.step.Source;
+import io.kha.internal.step.Source;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

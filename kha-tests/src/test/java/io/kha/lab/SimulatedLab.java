@@ -7,6 +7,7 @@ import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Version;
 import io.kha.examples.Lab;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Transport;
 import java.io.IOException;
@@ -142,6 +143,9 @@ final class SimulatedLab implements ClusterLife.Machines {
                             .toList(),
                     name);
         }
-        assertEquals(List.of("containerd.service"), List.copyOf(host.running().keySet()), name);
+        assertEquals(
+                List.of("containerd.service"),
+                List.copyOf(HostParts.of(host).units.launches().keySet()),
+                name);
     }
 }

@@ -58,6 +58,10 @@ class ApiListingTest {
     }
 
     private static void check(String module, SortedSet<String> offered) throws IOException {
+        assertEquals(
+                List.of(),
+                offered.stream().filter(line -> line.contains(".internal.")).toList(),
+                "these name internal types");
         var file = Path.of("..", module, "api.txt");
         if ("write".equals(System.getProperty("kha.api"))) {
             Files.write(file, offered);

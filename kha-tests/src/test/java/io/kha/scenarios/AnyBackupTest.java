@@ -25,6 +25,7 @@ import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.SnapshotTimer;
 import io.kha.fixtures.Sample;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Engine;
@@ -498,7 +499,9 @@ class AnyBackupTest {
             stopAt("m1", "kubeadm", kha.planRestore(then, backup));
             stopAt("m1", "check-kubelet", kha.planRestore(then, backup));
         } else {
-            fleet.host("m1").removeImage(Engine.CONTAINERD, "registry.k8s.io/kube-apiserver:v" + OLD);
+            HostParts.of(fleet.host("m1"))
+                    .containers
+                    .removeImage(Engine.CONTAINERD, "registry.k8s.io/kube-apiserver:v" + OLD);
             fleet.registry(image -> !image.endsWith(OLD));
             says(kha.apply(kha.planRestore(then, backup)), "kube-apiserver:v" + OLD);
             var mirrored = kha.planRestore(

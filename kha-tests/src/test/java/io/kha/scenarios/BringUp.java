@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.Hooks;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.internal.objects.Doc;
-import io.kha.step.Source;
+import io.kha.internal.step.Source;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
@@ -77,7 +78,7 @@ public final class BringUp {
         var random = random(++controllers);
         return Kha.over(
                 transport,
-                o -> o.executor(Runnable::run).source(new Source() {
+                o -> Hooks.source(o.executor(Runnable::run), new Source() {
                     @Override
                     public Instant now() {
                         return fleet.clock().instant();

@@ -26,6 +26,7 @@ import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Secret;
 import io.kha.fixtures.Needs;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.step.InternalOp;
 import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.PlainServer;
@@ -221,7 +222,7 @@ class BundleTest {
                     .toString();
             assertTrue(loaded.contains("kube-proxy-v1.33.90-arm64.tar") && !loaded.contains("amd64"), loaded);
 
-            fleet.host("w").removeImage(Engine.CONTAINERD, image("k8s/pause:3.10"));
+            HostParts.of(fleet.host("w")).containers.removeImage(Engine.CONTAINERD, image("k8s/pause:3.10"));
             var second = withAddons("1.34.90").with(c -> c.workers(first.host("w"), Host.of("new", "10.0.0.22")));
             Converged.to(kha, second);
             assertEquals(

@@ -19,6 +19,7 @@ import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.internal.recipe.NeededPackages;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.render.KubeletState;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.scripts.RedHatPrograms;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -96,7 +97,7 @@ class HostsForWorkloadsTest {
 
     private void storesData(Host host) {
         assertTrue(on(host).unit("iscsid.service").isActive());
-        assertTrue(on(host).modules().contains("iscsi_tcp"));
+        assertTrue(HostParts.of(on(host)).kernel.modules().contains("iscsi_tcp"));
         assertEquals(List.of("262144", "45"), List.of(on(host).sysctl(MAPS), on(host).sysctl(UDP)));
     }
 

@@ -22,6 +22,7 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Wording;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.util.Diagnostics;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -200,7 +201,7 @@ class KeptClusterTest {
     void dockerIsLeftOnTheWayTo124() {
         given(cluster.with(c -> c.kubernetes("1.23.17")));
         become(cluster.with(c -> c.kubernetes("1.24.17")));
-        assertEquals(Map.of(), host(masters.getFirst()).containers());
+        assertEquals(Map.of(), HostParts.of(host(masters.getFirst())).containers.launches());
         assertFalse(fleet.ask("GET", "/api/v1/nodes", "", "").body().contains("docker://"));
     }
 

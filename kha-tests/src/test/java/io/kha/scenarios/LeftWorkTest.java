@@ -27,6 +27,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -421,7 +422,12 @@ class LeftWorkTest {
                     define(c -> c.masters(hosts("m3")).etcd(Etcd.external().unit())), backup);
             other.apply(plan).orThrow();
             assertTrue(hosts.host("m3").unit("kha-etcd.service").isActive());
-            assertFalse(hosts.host("m3").containers().keySet().toString().contains("etcd"));
+            assertFalse(HostParts.of(hosts.host("m3"))
+                    .containers
+                    .launches()
+                    .keySet()
+                    .toString()
+                    .contains("etcd"));
         }
     }
 

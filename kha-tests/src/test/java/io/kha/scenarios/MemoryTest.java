@@ -3,14 +3,15 @@ package io.kha.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Hooks;
 import io.kha.Kha;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.internal.step.Source;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
 import io.kha.k8s.LoopbackHost;
 import io.kha.k8s.TlsServer;
-import io.kha.step.Source;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Batch;
 import io.kha.transport.Read;
@@ -64,7 +65,7 @@ class MemoryTest {
     private SimulatedFleet make() {
         var cluster = Examples.ha().with(c -> c.programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         var fleet = SimulatedFleet.of(cluster);
-        try (var kha = Kha.over(fleet, o -> o.source(new Recorded(fleet.clock())))) {
+        try (var kha = Kha.over(fleet, o -> Hooks.source(o, new Recorded(fleet.clock())))) {
             kha.apply(kha.plan(cluster)).orThrow();
             kha.verify(cluster);
             kha.access(cluster).kubeconfig();

@@ -22,6 +22,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Rotation;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
@@ -242,7 +243,10 @@ class NodeProxyTest {
         var fleet = SimulatedFleet.of(docker);
         try (var kha = Built.kha(fleet)) {
             Converged.to(kha, docker);
-            assertTrue(fleet.host(WORKER.name()).container("kha-nginx").running());
+            assertTrue(HostParts.of(fleet.host(WORKER.name()))
+                    .containers
+                    .state("kha-nginx")
+                    .running());
         }
     }
 }

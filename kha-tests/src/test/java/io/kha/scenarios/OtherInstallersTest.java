@@ -234,18 +234,18 @@ class OtherInstallersTest {
     }
 
     private List<String> kubelet(int index) {
-        return host(index).running().get(KUBELET).argv();
+        return HostParts.of(host(index)).units.launches().get(KUBELET).argv();
     }
 
     /** Adopts the cluster and adds a worker, for which no kubelet restarts or gets another unit. */
     private Cluster adoptedWithOneMoreWorker() {
         var found = kha.adopt(HOSTS.getFirst());
-        var running = host(2).running().get(KUBELET);
+        var running = HostParts.of(host(2)).units.launches().get(KUBELET);
         var unit = host(2).text(UNIT);
         Converged.to(kha, found);
         var more = found.with(c -> c.workers(HOSTS.subList(2, 4)).programs(programs("1.35.6")));
         Converged.to(kha, more);
-        assertSame(running, host(2).running().get(KUBELET));
+        assertSame(running, HostParts.of(host(2)).units.launches().get(KUBELET));
         assertEquals(unit, host(2).text(UNIT));
         return more;
     }
@@ -254,7 +254,7 @@ class OtherInstallersTest {
     void kubespraysClusterGetsAWorkerAndIsUpgradedWithItsKubeletsSettings() {
         givenKubespray();
         var more = adoptedWithOneMoreWorker();
-        assertTrue(host(2).hasProgram("kubectl"));
+        assertTrue(HostParts.of(host(2)).hasProgram("kubectl"));
         assertEquals("10", host(3).sysctl("kernel.panic")); // or its kubelet would not start
         says(host(3).text("/etc/kubernetes/kubelet.conf"), "https://127.0.0.1:6443");
         says(host(3).text("/etc/kubernetes/manifests/nginx-proxy.yml"), "path: /etc/kubernetes/kha-proxy");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Report;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Connection;
 import io.kha.transport.Read;
@@ -65,7 +66,7 @@ class RootCauseTest extends WithSnapshots {
         var plan = kha.plan(cluster);
         assertFalse(plan.summary().contains("drains"), plan::summary);
         apply(plan);
-        assertTrue(host(0).hasProgram("runc"));
+        assertTrue(HostParts.of(host(0)).hasProgram("runc"));
         kha.verify(cluster).orThrow();
     }
 

@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.Hooks;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Programs;
+import io.kha.internal.step.Source;
 import io.kha.step.Fleet;
-import io.kha.step.Source;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
@@ -52,7 +53,7 @@ class RoundTripsTest {
     @Test
     void everyVerbCostsWhatIsWrittenHere() throws NoSuchAlgorithmException {
         var source = source(fleet.clock());
-        try (var kha = Kha.over(counted, o -> o.executor(Runnable::run).source(source))) {
+        try (var kha = Kha.over(counted, o -> Hooks.source(o.executor(Runnable::run), source))) {
             var plan = kha.plan(cluster);
             costs("plan of bare hosts");
             kha.apply(plan).orThrow();

@@ -14,6 +14,7 @@ import io.kha.HttpProxy;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import java.util.List;
@@ -58,7 +59,7 @@ class SentContainerdTest extends WithSnapshots {
         var node = fleet.ask("GET", "/api/v1/nodes/" + hosts.get(index).name(), "", "")
                 .body();
         assertFalse(node.contains("\"unschedulable\":true"), node);
-        return host(index).running().get(UNIT).argv().getFirst() + " "
+        return HostParts.of(host(index)).units.launches().get(UNIT).argv().getFirst() + " "
                 + node.replaceAll("(?s).*containerd://([\\d.]+).*", "$1");
     }
 
@@ -92,7 +93,9 @@ class SentContainerdTest extends WithSnapshots {
         var configuration = host(DEBIAN).text("/etc/containerd/config.toml");
         List.of("SystemdCgroup = true", "/etc/containerd/certs.d", "registry.example.org")
                 .forEach(words -> says(words, configuration));
-        says("proxy.example.org", host(DEBIAN).running().get(UNIT).environment());
+        says(
+                "proxy.example.org",
+                HostParts.of(host(DEBIAN)).units.launches().get(UNIT).environment());
         fleet.forget();
         assertTrue(kha.plan(cluster).isUpToDate());
         assertEquals(1, fleet.executions().get(hosts.get(DEBIAN).name()));

@@ -9,6 +9,7 @@ import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.Hooks;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
@@ -16,9 +17,9 @@ import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.fixtures.Fleets;
+import io.kha.internal.step.Source;
 import io.kha.k8s.KubernetesApi;
 import io.kha.step.Recipe;
-import io.kha.step.Source;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -81,7 +82,8 @@ abstract class WithSeededHosts {
 
     static Kha seeded(SimulatedFleet fleet, long seed, Recipe recipe) {
         Internals.seed(fleet, random(-seed));
-        return Kha.over(fleet, o -> o.executor(Runnable::run).recipe(recipe).source(new Seeded(fleet, random(seed))));
+        return Kha.over(
+                fleet, o -> Hooks.source(o.executor(Runnable::run).recipe(recipe), new Seeded(fleet, random(seed))));
     }
 
     private static SecureRandom random(long seed) {

@@ -2,7 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.Making;
-import io.kha.step.Source;
+import io.kha.internal.step.Source;
 import io.kha.transport.Content;
 import java.security.KeyPair;
 import java.security.SecureRandom;

@@ -13,13 +13,13 @@ import io.kha.internal.step.Advice;
 import io.kha.internal.step.CommandNote;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.InternalOp;
+import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.KnownFailure;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
-import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,7 +54,7 @@ public final class FailureRemedies {
         return switch (u.why()) {
             case TOO_LARGE -> "make the file smaller";
             case UNANSWERED ->
-                u.read() instanceof Read.Container
+                u.read() instanceof InternalRead.Container
                         ? "make sure that Docker on " + u.host() + " runs, and that kha's user may use it"
                         : "find out on " + u.host() + " why kha's user cannot read this";
             default -> reach(u.host()).text(Wording.COMMAND);

@@ -5,13 +5,13 @@ import io.kha.Host;
 import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.step.CommandNote;
+import io.kha.internal.step.ContainerState;
 import io.kha.internal.step.ImageList;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.RunState;
 import io.kha.internal.util.Lists;
 import io.kha.transport.CommandAnswer;
-import io.kha.transport.ContainerState;
 import io.kha.transport.Content;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
@@ -108,8 +108,8 @@ final class Overlay {
                 }
                 map.put(read, new ImageList(true, names));
             }
-            case Op.RunContainer(var spec) ->
-                map.put(new Read.Container(spec.name()), new ContainerState(true, true, spec.labels()));
+            case InternalOp.RunContainer(var spec) ->
+                map.put(new InternalRead.Container(spec.name()), new ContainerState(true, true, spec.labels()));
             case Op.Exec e -> {
                 CommandNote.of(e, CommandNote.Wipe.class).ifPresent(wipe -> {
                     map.putAll(wipe.answers(Lists.concat(facts.asked(host), map.keySet())));
@@ -187,7 +187,7 @@ final class Overlay {
         if (u.name().equals(Runtimes.unit(ContainerRuntime.docker())) && next.isActive() && !was.isActive()) {
             // A Docker that is off tells nothing. kha starts it only where it has made no container.
             facts.asked(host).stream()
-                    .filter(asked -> asked instanceof Read.Container && facts.find(host, asked) == null)
+                    .filter(asked -> asked instanceof InternalRead.Container && facts.find(host, asked) == null)
                     .forEach(asked -> map.putIfAbsent(asked, ContainerState.ABSENT));
         }
     }

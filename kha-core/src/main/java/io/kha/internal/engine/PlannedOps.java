@@ -29,7 +29,7 @@ final class PlannedOps {
             case Op.Install _ -> shown("packages", op, Map.of());
             case InternalOp.LoadImages load ->
                 shown("images", op, Map.of("engine", load.engine().name()));
-            case Op.RunContainer(var spec) ->
+            case InternalOp.RunContainer(var spec) ->
                 shown(
                         "container",
                         op,

@@ -1,7 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.internal.pki.KeyMaker;
-import io.kha.step.Source;
+import io.kha.internal.step.Source;
 import io.kha.transport.Transport;
 import java.security.KeyPair;
 import java.security.SecureRandom;

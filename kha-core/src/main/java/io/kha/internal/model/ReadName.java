@@ -19,7 +19,7 @@ public final class ReadName {
             case Read.Sysctl(var key) -> "the kernel setting " + key;
             case InternalRead.Images(var engine) ->
                 "the images of " + engine.name().toLowerCase(Locale.ROOT);
-            case Read.Container(var name) -> "the container " + name;
+            case InternalRead.Container(var name) -> "the container " + name;
             case InternalRead.Run(var id) -> "the run " + id;
             case Read.Command command -> "the output of `" + String.join(" ", words(command.argv())) + "`";
             case Read.Api api -> api.path();

@@ -192,7 +192,7 @@ final class Effects {
         return switch (op) {
             case Op.Exec exec -> commandActs(exec);
             case Op.Unit unit -> unitActs(unit, host);
-            case Op.RunContainer(var spec) -> Stream.of(new Act("restart", spec.name()));
+            case InternalOp.RunContainer(var spec) -> Stream.of(new Act("restart", spec.name()));
             case Op.Api api ->
                 WORKLOAD.matcher(api.path())
                         .results()

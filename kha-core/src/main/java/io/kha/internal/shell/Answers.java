@@ -51,7 +51,7 @@ final class Answers {
         var software = new SoftwareAnswers(transcript);
         questions.of(Read.Package.class).forEach(p -> a.put(p, software.pack(p.name())));
         questions.of(InternalRead.Images.class).forEach(i -> a.put(i, software.images(i.engine())));
-        questions.of(Read.Container.class).forEach(c -> a.put(c, software.container(c.name())));
+        questions.of(InternalRead.Container.class).forEach(c -> a.put(c, software.container(c.name())));
         return a.answers;
     }
 

@@ -2,9 +2,9 @@ package io.kha.internal.shell;
 
 import io.kha.internal.handover.Handover;
 import io.kha.internal.handover.Share;
+import io.kha.internal.step.ContainerSpec;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.Lists;
-import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.io.IOException;
@@ -98,7 +98,7 @@ final class OpScript {
             case Op.Install install -> install(install);
             case InternalOp.LoadImages load ->
                 call(op, load.archive(), words("load", size(load.archive()), loader(load)));
-            case Op.RunContainer(var spec) -> call(op, null, words("container", spec.name(), container(spec)));
+            case InternalOp.RunContainer(var spec) -> call(op, null, words("container", spec.name(), container(spec)));
             case Op.Exec exec -> exec(exec);
             case Op.Await wait ->
                 call(op, null, words("poll", Names.exactSeconds(wait.interval()), WithoutProxy.of(wait.condition())));

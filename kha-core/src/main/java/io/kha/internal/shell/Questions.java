@@ -161,7 +161,9 @@ final class Questions {
         call(
                 script,
                 "containers",
-                of(Read.Container.class).stream().map(Read.Container::name).toList());
+                of(InternalRead.Container.class).stream()
+                        .map(InternalRead.Container::name)
+                        .toList());
         int k = 0;
         for (var run : of(InternalRead.Run.class)) {
             String output = Words.quote(folder(run) + "/output");

@@ -18,7 +18,8 @@ record ReadFailures(Transcript transcript) {
             case Read.Sysctl sysctl -> ofPath(Questions.path(sysctl));
             case Read.Unit _, InternalRead.Run _ -> first(of("systemctl", "units", ""), of("grep", "environ", ""));
             case Read.Package _ -> of("dpkg-query", "packages", "");
-            case Read.Container(var name) -> first(of("docker", "containers", name), of("docker", "containers", ""));
+            case InternalRead.Container(var name) ->
+                first(of("docker", "containers", name), of("docker", "containers", ""));
             case InternalRead.Images(var engine) ->
                 engine == Engine.DOCKER ? of("docker", "images-docker", "") : of("ctr", "images-containerd", "");
             case Read.Command _, Read.Api _ -> "";

@@ -87,7 +87,7 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
             }
             case Op.Remove(var path) -> Optional.of("remove " + path);
             case Op.Sysctl sysctl -> Optional.of("sysctl " + sysctl.key());
-            case Op.RunContainer(var spec) -> Optional.of("container " + spec.name());
+            case InternalOp.RunContainer(var spec) -> Optional.of("container " + spec.name());
             case Op.Install _ -> Optional.of("packages " + op.describe());
             case InternalOp.LoadImages _ -> Optional.of("images " + op.describe());
             case Op.Internal other -> throw InternalOp.unknown(other);

@@ -123,4 +123,17 @@ public sealed interface InternalOp extends Op.Internal {
             return deadline;
         }
     }
+
+    /** Runs a Docker container in the host's network. Replaces a container of the same name. */
+    record RunContainer(ContainerSpec spec) implements InternalOp {
+        @Override
+        public String describe() {
+            return "docker run " + spec.name() + " " + spec.image();
+        }
+
+        @Override
+        public Duration timeout() {
+            return Duration.ofMinutes(3);
+        }
+    }
 }

@@ -17,4 +17,7 @@ public sealed interface InternalRead<A> extends Read.Internal<A> {
 
     /** The state of a command that was started detached (see {@link Op.Exec#run()}). */
     record Run(String id) implements InternalRead<RunState> {}
+
+    /** The state of a Docker container. */
+    record Container(String name) implements InternalRead<ContainerState> {}
 }

@@ -1,7 +1,5 @@
 package io.kha.internal.step;
 
-import io.kha.step.Source;
-
 /** What the {@link Cells.Cell#maker() maker} of a cell can use: time, random numbers, keys, and the values of other cells. */
 public interface Making extends Source {
 

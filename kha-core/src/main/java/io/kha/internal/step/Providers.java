@@ -3,6 +3,7 @@ package io.kha.internal.step;
 import io.kha.ErrorCode;
 import io.kha.internal.util.Libraries;
 import io.kha.step.ClusterApi;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +23,17 @@ public final class Providers {
     /** The client of the Kubernetes API that the program has, as the module kha-k8s provides it; null if there is none. */
     @Nullable
     public static ClusterApi clusterApi() {
+        return find(ClusterApi.class).orElse(null);
+    }
+
+    /** Finds a service of kha-k8s, through the thread's class loader or through kha's own. */
+    public static <T> Optional<T> find(Class<T> type) {
         Libraries.exportToClassPath();
         try {
-            return ServiceLoader.load(ClusterApi.class)
+            return ServiceLoader.load(type)
                     .findFirst()
-                    .or(() -> ServiceLoader.load(ClusterApi.class, Providers.class.getClassLoader())
-                            .findFirst())
-                    .orElse(null);
+                    .or(() -> ServiceLoader.load(type, Providers.class.getClassLoader())
+                            .findFirst());
         } catch (ServiceConfigurationError e) {
             if (e.getCause() instanceof LinkageError missing) {
                 throw Libraries.mismatch(missing);

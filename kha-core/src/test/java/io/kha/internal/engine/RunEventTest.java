@@ -4,11 +4,12 @@ import static io.kha.internal.engine.Bench.*;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.Event;
+import io.kha.Hooks;
 import io.kha.Kha;
 import io.kha.RunEvent;
+import io.kha.internal.step.Source;
 import io.kha.step.Decision;
 import io.kha.step.Recipe;
-import io.kha.step.Source;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.security.KeyPair;
@@ -68,7 +69,8 @@ class RunEventTest {
         var source = new Seeded(new SystemSource(bench.fleet));
         try (var kha = Kha.over(
                 bench.fleet,
-                o -> o.executor(Runnable::run).recipe(recipe).source(source).listener(told::add))) {
+                o -> Hooks.source(o.executor(Runnable::run).recipe(recipe), source)
+                        .listener(told::add))) {
             kha.apply(kha.plan(bench.cluster), events::add).orThrow();
             bench.fleet.host("m1").delete("/opt/a");
             kha.apply(kha.plan(bench.cluster), events::add).orThrow();

@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
-import static org.mockito.Mockito.withSettings;
 
+import io.kha.Hooks;
 import io.kha.Kha;
 import io.kha.internal.step.StatusPart;
-import io.kha.internal.step.StatusParts;
 import io.kha.step.ClusterApi;
 import io.kha.step.Recipe;
 import java.util.List;
@@ -19,16 +18,16 @@ class StatusReaderTest {
     private final Bench bench = new Bench();
 
     @Test
-    void aPartThatThrowsStopsNeitherTheStatusNorTheChecks() {
+    void aPartThatThrowsStopsNeitherTheStatusNorTheChecks() throws ReflectiveOperationException {
         var part = mock(StatusPart.class);
         when(part.hosts(any())).thenThrow(new IllegalStateException("no hosts"));
         when(part.findsLeaders()).thenReturn(true);
-        var api = mock(ClusterApi.class, withSettings().extraInterfaces(StatusParts.class));
+        var api = mock(ClusterApi.class);
         when(api.throughHosts()).thenReturn(true);
-        when(((StatusParts) api).statusParts()).thenReturn(List.of(part));
         try (var kha = Kha.over(
                 bench.fleet,
                 o -> o.executor(Runnable::run).recipe(Recipe.of(List.of())).api(api))) {
+            Hooks.addStatusPart(kha, part);
             var unknown = kha.status(bench.cluster).unknown();
             assertTrue(
                     unknown.contains("the values of " + part.getClass().getSimpleName() + " are unknown:"

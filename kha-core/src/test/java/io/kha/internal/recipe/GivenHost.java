@@ -4,11 +4,11 @@ import io.kha.Host;
 import io.kha.Secret;
 import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.step.ContainerState;
 import io.kha.internal.step.ImageList;
 import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.RunState;
 import io.kha.transport.CommandAnswer;
-import io.kha.transport.ContainerState;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.FileState;
@@ -205,13 +205,13 @@ final class GivenHost {
     }
 
     private void container(String name, JsonNode node) {
-        var was = (ContainerState) answer(new Read.Container(name));
+        var was = (ContainerState) answer(new InternalRead.Container(name));
         var labels = new HashMap<>(was.labels());
         node.path("labels")
                 .properties()
                 .forEach(l -> labels.put(l.getKey(), l.getValue().asString()));
         values.put(
-                new Read.Container(name),
+                new InternalRead.Container(name),
                 new ContainerState(true, node.path("running").asBoolean(true), labels));
     }
 
@@ -267,7 +267,7 @@ final class GivenHost {
             case Read.Package _ -> PackageState.ABSENT;
             case Read.Certificates _, Read.Sysctl _ -> "";
             case InternalRead.Images _ -> new ImageList(true, java.util.Set.of());
-            case Read.Container _ -> ContainerState.ABSENT;
+            case InternalRead.Container _ -> ContainerState.ABSENT;
             case InternalRead.Run _ -> RunState.ABSENT;
             default -> throw new IllegalArgumentException("not a read of a host: " + read);
         };

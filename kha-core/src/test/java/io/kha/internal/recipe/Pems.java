@@ -2,7 +2,7 @@ package io.kha.internal.recipe;
 
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.Issuer;
-import io.kha.step.Source;
+import io.kha.internal.step.Source;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;

@@ -6,12 +6,13 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.engine.Stage;
 import io.kha.internal.step.Harmless;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Scope;
+import io.kha.internal.step.Source;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
-import io.kha.step.Source;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -225,7 +226,7 @@ final class StepCase {
         for (var op : ops) {
             if (op instanceof Op.WriteFile w && missing.remove(w.path())) {
                 content(wanted.get(w.path()), new String(w.content().inline(), StandardCharsets.UTF_8));
-            } else if (op instanceof Op.RunContainer c
+            } else if (op instanceof InternalOp.RunContainer c
                     && missing.remove(c.spec().name())) {
                 content(wanted.get(c.spec().name()), c.spec().toString());
             }

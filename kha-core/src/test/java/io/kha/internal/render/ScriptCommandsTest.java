@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.internal.recipe.NeededPackages;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -127,15 +128,15 @@ class ScriptCommandsTest {
     void aMasterHasEveryProgram(String portrait) {
         var host = SimulatedFleet.of(cluster).hosts().getFirst();
         host.portrait(portrait);
-        var family = host.hasProgram("rpm") ? "rhel" : "debian";
+        var family = HostParts.of(host).hasProgram("rpm") ? "rhel" : "debian";
         NeededPackages.byFamily(cluster).get(family).forEach((name, condition) -> {
             if (condition.isEmpty()) {
                 host.install(name, "*");
             }
         });
-        assertTrue(host.hasProgram("perl") || host.hasProgram("python3"));
+        assertTrue(HostParts.of(host).hasProgram("perl") || HostParts.of(host).hasProgram("python3"));
         var missing = new TreeMap<>(CALLERS);
-        missing.keySet().removeIf(program -> host.hasProgram(program) || OPTIONAL.containsKey(program));
+        missing.keySet().removeIf(program -> HostParts.of(host).hasProgram(program) || OPTIONAL.containsKey(program));
         words(OF_A_FAMILY.get(family.equals("rhel") ? "debian" : "rhel")).forEach(missing::remove);
         assertEquals(
                 Map.of(),

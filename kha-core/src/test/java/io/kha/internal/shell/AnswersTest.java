@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.kha.internal.step.ContainerState;
 import io.kha.internal.step.ImageList;
 import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.RunState;
-import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.FileState;
 import io.kha.transport.PackageState;
@@ -107,8 +107,8 @@ class AnswersTest {
 
     @Test
     void containers_and_images() {
-        var etcd = new Read.Container("etcd");
-        var none = new Read.Container("none");
+        var etcd = new InternalRead.Container("etcd");
+        var none = new InternalRead.Container("none");
         said("containers", "\"/etcd\" true {\"io.kha.config\":\"aa\",\"b\":\"c d\"}");
         said("containers-exit 1", "Error: No such container: none");
         said("images-docker", "kha/etcd:3.5", "<none>:<none>");
@@ -136,7 +136,7 @@ class AnswersTest {
 
     @Test
     void a_docker_that_does_not_answer_leaves_containers_unknown() {
-        var etcd = new Read.Container("etcd");
+        var etcd = new InternalRead.Container("etcd");
         said("containers");
         said(
                 "containers-exit 1",

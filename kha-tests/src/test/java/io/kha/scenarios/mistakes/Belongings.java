@@ -186,7 +186,8 @@ final class Belongings {
             things.put("the ready node " + host.name(), new Thing("", wipes(host)));
         }
         var flags = Stream.concat(
-                        host.running().values().stream().map(launch -> String.join(" ", launch.argv())),
+                        HostParts.of(host).units.launches().values().stream()
+                                .map(launch -> String.join(" ", launch.argv())),
                         Stream.concat(
                                         host.below("/etc/kubernetes/manifests").stream(),
                                         Stream.of("/var/lib/kubelet/config.yaml"))

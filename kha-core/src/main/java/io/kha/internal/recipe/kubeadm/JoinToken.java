@@ -3,6 +3,7 @@ package io.kha.internal.recipe.kubeadm;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Secret;
+import io.kha.internal.step.Source;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Base64Text;
 import io.kha.internal.util.Shown;
@@ -10,7 +11,6 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Source;
 import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;

@@ -11,10 +11,10 @@ import io.kha.internal.render.ScriptText;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.CommandNote;
+import io.kha.internal.step.ContainerState;
 import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.RunState;
 import io.kha.internal.util.Lists;
-import io.kha.transport.ContainerState;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import io.kha.transport.UnitState;
@@ -113,7 +113,7 @@ public record RebuildFiles(List<String> files, List<String> marked, String membe
                 case Read.Unit(var name)
                 when name.equals(Names.KUBELET) ->
                     answers.put(read, new UnitState(true, "disabled", "inactive", "", false));
-                case Read.Container _ -> answers.put(read, ContainerState.ABSENT);
+                case InternalRead.Container _ -> answers.put(read, ContainerState.ABSENT);
                 case InternalRead.Run _ -> answers.put(read, RunState.ABSENT);
                 default -> {}
             }

@@ -2,6 +2,7 @@ package io.kha.internal.simulation.etcd;
 
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
@@ -85,7 +86,7 @@ public final class EtcdSpace {
             return etcdctl(clusters, at, List.of("alarm", "disarm"));
         }
         etcdctl(clusters, at, List.of("compact", "100"));
-        if (host.diskFull()) {
+        if (HostParts.of(host).files.full()) {
             return Program.failed(1, arguments.get(1) + " has 0 MiB free: make room there");
         }
         etcdctl(clusters, at, List.of("defrag"));

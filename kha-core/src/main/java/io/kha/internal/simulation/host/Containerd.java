@@ -52,8 +52,9 @@ public final class Containerd implements Daemon {
         return (kubelet < 26 || version.atLeast(1, 6))
                 && (kubelet < 38 || version.atLeast(2, 0))
                 && !(version.atLeast(2, 0) && host.text(CONFIGURATION).contains("\"io.containerd.runc.v1\""))
-                && (!host.hasProgram(RELEASED)
-                        || (host.hasProgram("containerd-shim-runc-v2") && host.hasProgram("runc")));
+                && (!HostParts.of(host).hasProgram(RELEASED)
+                        || (HostParts.of(host).hasProgram("containerd-shim-runc-v2")
+                                && HostParts.of(host).hasProgram("runc")));
     }
 
     private static CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
@@ -80,7 +81,7 @@ public final class Containerd implements Daemon {
     /** What shows the version in a dump. The usual package shows none, and so passes with every release of Kubernetes. */
     private static String head(SimulatedHost host, Version version) {
         if (version.atLeast(2, 0)) {
-            return host.hasProgram(RELEASED) ? "version = 3\n" : "version = 2\n";
+            return HostParts.of(host).hasProgram(RELEASED) ? "version = 3\n" : "version = 2\n";
         }
         return "version = 2\n  [plugins.\"io.containerd.grpc.v1.cri\"]\n"
                 + (version.atLeast(1, 6) ? "    enable_unprivileged_ports = false\n" : "")

@@ -51,7 +51,7 @@ public final class Copies {
     private record Getting(SimulatedHost host, Content.Local file, Share share) implements Receiver {
         @Override
         public Room room() {
-            return host.diskFull() ? Room.NONE : Room.KEEP;
+            return HostParts.of(host).files.full() ? Room.NONE : Room.KEEP;
         }
 
         @Override

@@ -83,7 +83,7 @@ public final class Defaults {
         if (argv.size() != 3 || !argv.get(1).equals("-f")) {
             return unknown(argv);
         }
-        var commands = host.running().values().stream().map(it -> String.join(" ", it.argv()));
+        var commands = HostParts.of(host).units.launches().values().stream().map(it -> String.join(" ", it.argv()));
         return commands.anyMatch(Pattern.compile(argv.get(2)).asPredicate())
                 ? Program.ok("1\n")
                 : Program.failed(1, "");
@@ -92,7 +92,7 @@ public final class Defaults {
     private static CommandAnswer df(SimulatedHost host, List<String> argv, byte[] input) {
         var out = new StringBuilder("Filesystem     1024-blocks    Used Available Capacity Mounted on\n");
         var parts = HostParts.of(host);
-        long free = host.diskFull() ? 0 : parts.freeKib;
+        long free = HostParts.of(host).files.full() ? 0 : parts.freeKib;
         long used = parts.diskKib - free;
         var missing = new StringBuilder();
         for (var path : argv.stream().filter(a -> a.startsWith("/")).toList()) {
@@ -123,7 +123,8 @@ public final class Defaults {
     private static CommandAnswer cat(SimulatedHost host, List<String> argv, byte[] input) {
         var path = argv.get(1);
         if (path.equals("/proc/filesystems")) {
-            return Program.ok("nodev\tproc\n\text4\n" + (host.modules().contains("overlay") ? "nodev\toverlay\n" : ""));
+            return Program.ok("nodev\tproc\n\text4\n"
+                    + (HostParts.of(host).kernel.modules().contains("overlay") ? "nodev\toverlay\n" : ""));
         }
         return host.file(path).isFile()
                 ? Program.ok(host.text(path))

@@ -33,7 +33,7 @@ public final class FleetPrograms {
             throw new IllegalStateException("the simulated fleet has no program for " + argv + " on " + host
                     + "; teach it one with SimulatedFleet.program");
         }
-        if (!host.hasProgram(argv.getFirst())) {
+        if (!HostParts.of(host).hasProgram(argv.getFirst())) {
             return new CommandAnswer(127, "", argv.getFirst() + ": not found");
         }
         if (HostParts.of(host).isForeign(argv.getFirst())) {

@@ -195,12 +195,6 @@ public final class Units {
         start(name, wait);
     }
 
-    /** The main process dies and is not started again. */
-    public void fail(String name) {
-        halt(name);
-        failed.add(name);
-    }
-
     void powerLost() {
         List.copyOf(running.keySet()).forEach(this::halt);
         loaded.clear();
@@ -237,7 +231,7 @@ public final class Units {
         var complete = unit.all("EnvironmentFile").stream().allMatch(f -> f.startsWith("-") || files.isFile(f));
         if (!complete
                 || argv.isEmpty()
-                || !host.hasProgram(argv.getFirst())
+                || !HostParts.of(host).hasProgram(argv.getFirst())
                 || HostParts.of(host).isForeign(argv.getFirst())) {
             failed.add(name); // systemd's status 203/EXEC, or what it calls resources
             return;

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
 import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.host.StaticPods;
@@ -35,7 +36,10 @@ final class KubeadmChecks {
                 host.text("/proc/swaps").lines().count() <= 1
                         || KubernetesPrograms.kubeadm(host) >= 23, // which warns of swap
                 "running with swap on is not supported. Please disable swap");
-        check("FileExisting-conntrack", host.hasProgram("conntrack"), "conntrack not found in system path");
+        check(
+                "FileExisting-conntrack",
+                HostParts.of(host).hasProgram("conntrack"),
+                "conntrack not found in system path");
         check("CRI", Kubelet.runtime(host).isPresent(), "container runtime is not running");
         return free("Port-10250", "kubelet.service");
     }

@@ -189,7 +189,7 @@ public final class Controllers {
                             : alive
                                     ? "container runtime network not ready: cni plugin not initialized"
                                     : "Kubelet stopped posting node status.");
-            if (alive && fleet.host(name).diskFull()) {
+            if (alive && HostParts.of(fleet.host(name)).files.full()) {
                 next.withArray("/status/conditions")
                         .addObject()
                         .put("type", "DiskPressure")

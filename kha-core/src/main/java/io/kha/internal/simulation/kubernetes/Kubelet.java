@@ -226,7 +226,7 @@ public final class Kubelet implements Daemon {
     private static boolean docker(SimulatedHost host) {
         var told = host.text(KubeletOptions.FILE) + host.text(INSTANCE);
         return told.isEmpty() || !told.contains(".sock") && KubernetesPrograms.kubeadm(host) >= 36
-                ? host.answers(Engine.DOCKER)
+                ? HostParts.of(host).containers.answers(Engine.DOCKER)
                 : !told.contains("containerd.sock");
     }
 
@@ -238,7 +238,7 @@ public final class Kubelet implements Daemon {
     /** The cgroup driver of the runtime that the host's kubelet is told to use, or that runs; empty when it does not answer. */
     public static Optional<String> runtime(SimulatedHost host) {
         boolean docker = docker(host);
-        if (!host.answers(docker ? Engine.DOCKER : Engine.CONTAINERD)) {
+        if (!HostParts.of(host).containers.answers(docker ? Engine.DOCKER : Engine.CONTAINERD)) {
             return Optional.empty();
         }
         return Optional.of(docker ? dockerDriver(host) : Containerd.driver(host));

@@ -33,7 +33,7 @@ public record ProbePods(SimulatedFleet fleet, ApiObjects objects) {
         for (var pod : own("pods").filter(each -> !each.has("status")).toList()) {
             var node = node(pod);
             var next = pod.deepCopy();
-            if (node.diskFull()) {
+            if (HostParts.of(node).files.full()) {
                 next.putObject("status")
                         .put("phase", "Failed")
                         .put("reason", "Evicted")
@@ -122,7 +122,8 @@ public record ProbePods(SimulatedFleet fleet, ApiObjects objects) {
 
     /** Where no kube-proxy is meant to run, the network does its work. */
     private boolean hasProxy(SimulatedHost node) {
-        if (node.hasProgram("kube-proxy") && node.unit("kube-proxy.service").exists()) {
+        if (HostParts.of(node).hasProgram("kube-proxy")
+                && node.unit("kube-proxy.service").exists()) {
             return node.unit("kube-proxy.service").isActive();
         }
         return objects.get("daemonsets", "kube-system", "kube-proxy") == null

@@ -63,7 +63,7 @@ public final class ClusterPrograms {
         fleet.programWhenInstalled("docker", (host, argv, input) -> docker(fleet, host, argv, input, etcdctl));
         fleet.program("env", (host, argv, input) -> {
             var command = afterVariables(argv);
-            return host.hasProgram(command.getFirst())
+            return HostParts.of(host).hasProgram(command.getFirst())
                     ? FleetParts.of(fleet).runProgram(host, command, input)
                     : Program.failed(127, "env: '" + command.getFirst() + "': No such file or directory\n");
         });
@@ -154,29 +154,30 @@ public final class ClusterPrograms {
     private static CommandAnswer docker(
             SimulatedFleet fleet, SimulatedHost host, List<String> argv, byte[] input, EtcdctlProgram etcdctl) {
         if (argv.get(1).equals("info")) {
-            if (argv.get(3).contains("RegistryConfig") && host.answers(io.kha.transport.Engine.DOCKER)) {
+            if (argv.get(3).contains("RegistryConfig")
+                    && HostParts.of(host).containers.answers(io.kha.transport.Engine.DOCKER)) {
                 return Dockerd.mirrors(host);
             }
-            return host.answers(io.kha.transport.Engine.DOCKER)
+            return HostParts.of(host).containers.answers(io.kha.transport.Engine.DOCKER)
                     ? Program.ok(Kubelet.dockerDriver(host) + "\n")
                     : new CommandAnswer(0, "\n", "Cannot connect to the Docker daemon"); // as from Docker 23 on
         }
         if (argv.get(1).equals("version")) {
-            return host.answers(io.kha.transport.Engine.DOCKER)
+            return HostParts.of(host).containers.answers(io.kha.transport.Engine.DOCKER)
                     ? Program.ok("1.24\n")
                     : Program.failed(1, "Cannot connect to the Docker daemon");
         }
         if (argv.get(1).equals("ps")) {
-            return host.answers(io.kha.transport.Engine.DOCKER)
+            return HostParts.of(host).containers.answers(io.kha.transport.Engine.DOCKER)
                     ? Program.ok(String.join("\n", HostParts.of(host).containers.names()))
                     : Program.failed(1, "Cannot connect to the Docker daemon at unix:///var/run/docker.sock.");
         }
         if (argv.get(1).equals("stop")) {
-            host.stopContainer(argv.get(2));
+            HostParts.of(host).containers.stop(argv.get(2));
             return Program.ok("");
         }
         if (argv.get(1).equals("rm")) {
-            host.removeContainer(argv.getLast());
+            HostParts.of(host).containers.remove(argv.getLast());
             return Program.ok("");
         }
         if (argv.contains("--entrypoint=etcdctl")) {
@@ -191,10 +192,10 @@ public final class ClusterPrograms {
             i += argv.get(i).equals("-e") ? 2 : 1;
         }
         var name = argv.get(i);
-        if (!host.container(name).running()) {
+        if (!HostParts.of(host).containers.state(name).running()) {
             return Program.failed(
                     1,
-                    host.container(name).exists()
+                    HostParts.of(host).containers.state(name).exists()
                             ? "Error response from daemon: Container " + name + " is not running\n"
                             : "Error: No such container: " + name + "\n");
         }

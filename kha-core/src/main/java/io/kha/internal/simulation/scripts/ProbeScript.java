@@ -3,6 +3,7 @@ package io.kha.internal.simulation.scripts;
 import io.kha.internal.recipe.diagnosis.Probe;
 import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
@@ -21,7 +22,7 @@ final class ProbeScript {
         var out = new StringBuilder();
         switch (words.get(0)) {
             case "disk" -> {
-                if (host.diskFull()) {
+                if (HostParts.of(host).files.full()) {
                     return Program.failed(1, "dd: error writing '/dev/fd/3': No space left on device\n");
                 }
                 out.append("0.001\n".repeat(200));

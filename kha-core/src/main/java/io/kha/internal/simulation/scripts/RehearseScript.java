@@ -3,6 +3,7 @@ package io.kha.internal.simulation.scripts;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.recipe.backup.RehearsalHost;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.util.JsonTrees;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
@@ -25,7 +26,8 @@ final class RehearseScript {
     static CommandAnswer run(SimulatedHost host, String verb, byte[] input) {
         if (verb.equals("look")) {
             var memory = MEMORY.matcher(host.text("/proc/meminfo"));
-            return Program.ok((memory.find() ? memory.group(1) : "2500000") + (host.diskFull() ? " 0\n" : " 400000\n"));
+            return Program.ok((memory.find() ? memory.group(1) : "2500000")
+                    + (HostParts.of(host).files.full() ? " 0\n" : " 400000\n"));
         }
         // The stream ends where the keys begin.
         try (var in = new GZIPInputStream(new ByteArrayInputStream(input))) {

@@ -106,8 +106,8 @@ final class ResetScript {
             }
         }
         Stream.of("kha-etcd", "kha-nginx")
-                .filter(name -> host.container(name).exists())
-                .forEach(host::removeContainer);
+                .filter(name -> HostParts.of(host).containers.state(name).exists())
+                .forEach(HostParts.of(host).containers::remove);
         if (found.lines().anyMatch(line -> line.startsWith("boot "))
                 && host.text(Names.REBOOT_NEEDED).isEmpty()) {
             host.write(Names.REBOOT_NEEDED, host.text(Notes.IDENTITY));

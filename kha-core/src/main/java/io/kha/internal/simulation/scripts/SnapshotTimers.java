@@ -100,7 +100,7 @@ public final class SnapshotTimers {
         }
         var cluster = member.orElseThrow(() -> new OpFailure(1, "the member of etcd does not answer, or has no quorum"))
                 .cluster();
-        if (host.diskFull()) {
+        if (HostParts.of(host).files.full()) {
             throw new OpFailure(1, top + " has 0 MiB free, and 512 MiB are needed: make room there");
         }
         var time = host.now().truncatedTo(ChronoUnit.SECONDS);

@@ -75,7 +75,7 @@ final class Snapshots {
                 .replace("'", "");
         var words = List.of(command.split(" "));
         for (var word : words) {
-            if (word.matches("/usr/(local/)?bin/etcdctl") && !host.hasProgram(word)
+            if (word.matches("/usr/(local/)?bin/etcdctl") && !HostParts.of(host).hasProgram(word)
                     || word.matches("--(cacert|cert|key)=.*")
                             && !host.file(word.substring(word.indexOf('=') + 1)).isFile()) {
                 throw new OpFailure(1, word + ": No such file or directory");

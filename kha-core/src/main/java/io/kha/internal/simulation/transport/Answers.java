@@ -8,11 +8,11 @@ import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.LoadedCertificates;
 import io.kha.internal.simulation.kubernetes.Neighbourhood;
+import io.kha.internal.step.ContainerState;
 import io.kha.internal.step.InternalRead;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +31,13 @@ record Answers(SimulatedFleet fleet) {
             case Read.Package(var name) -> parts.packages.state(name);
             case Read.Sysctl(var key) -> parts.kernel.setting(key);
             case InternalRead.Images(var engine) ->
-                parts.containers.installed(engine) && !host.answers(engine) ? null : parts.containers.images(engine);
-            case Read.Container _ when !host.hasProgram("docker") -> ContainerState.ABSENT;
-            case Read.Container(var name) -> host.answers(Engine.DOCKER) ? parts.containers.state(name) : null;
+                parts.containers.installed(engine)
+                                && !HostParts.of(host).containers.answers(engine)
+                        ? null
+                        : parts.containers.images(engine);
+            case InternalRead.Container _ when !HostParts.of(host).hasProgram("docker") -> ContainerState.ABSENT;
+            case InternalRead.Container(var name) ->
+                HostParts.of(host).containers.answers(Engine.DOCKER) ? parts.containers.state(name) : null;
             case InternalRead.Run(var id) -> parts.runs.state(id);
             case Read.Command c when c.equals(HostFiles.READ) -> Program.ok(HostFiles.answer(parts.files.listed()));
             case Read.Command c when LastErrors.is(c) -> Program.ok(""); // a simulated host has no logs

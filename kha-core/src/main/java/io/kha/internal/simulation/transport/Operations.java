@@ -46,7 +46,7 @@ record Operations(SimulatedFleet fleet) {
                 parts.units.reload();
             }
             case InternalOp.LoadImages load -> load(parts.containers, load);
-            case Op.RunContainer(var spec) -> parts.containers.run(spec);
+            case InternalOp.RunContainer(var spec) -> parts.containers.run(spec);
             case Op.Exec exec -> {
                 return exec(host, exec);
             }

@@ -9,6 +9,7 @@ import io.kha.internal.model.SafeDefault;
 import io.kha.internal.render.ApiManifests;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusParts;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.client.OlderApi;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** All that kha does on the API of a cluster: its steps with the clusters that need them, its checks, and the parts of a status. */
-public final class ApiRecipe {
+public final class ApiRecipe implements StatusParts {
     private final AddonObjects.Cache manifests = new AddonObjects.Cache();
 
     /** The steps, in their order. */
@@ -144,7 +145,8 @@ public final class ApiRecipe {
     }
 
     /** What a status reads from the API. */
-    public static List<StatusPart> statusParts() {
+    @Override
+    public List<StatusPart> statusParts() {
         return List.of(new NodesPart(), new ApiserversPart(), new ControlPlanePart(), new LeadersPart());
     }
 }

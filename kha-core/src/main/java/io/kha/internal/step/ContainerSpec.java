@@ -1,4 +1,4 @@
-package io.kha.transport;
+package io.kha.internal.step;
 
 import java.util.List;
 import java.util.Map;

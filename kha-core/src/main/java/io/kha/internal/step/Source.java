@@ -1,10 +1,10 @@
-package io.kha.step;
+package io.kha.internal.step;
 
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.time.Instant;
 
-/** The source of time, random numbers and keys. With a source of your own, a run can be repeated exactly. */
+/** The source of time, random numbers and keys. Tests pass their own to repeat a run exactly. */
 public interface Source {
 
     /** Returns the current time. Called from several threads. */
