@@ -203,7 +203,7 @@ class FollowedRemediesTest {
             bare("remove kubeadm.kubectlUsers[0]", "kubeadm: {kubectlUsers: [nobody.here]}"),
             bare("remove kubeadm.extraArgs.controllerManager.cloud-config", "kubeadm: {extraArgs: {controllerManager: {cloud-config: /etc/kubernetes/pki/cloud.conf}}}"),
             built("remove etcd.extraArgs.enable-v2", PLAN, "kubernetes: 1.33.4, etcd: {stacked: true, extraArgs: {enable-v2: false}}").defining("kubernetes", "1.34.2"),
-            built("remove kubeadm.extraArgs.kubelet.pod-infra-container-image", PLAN, "kubeadm: {extraArgs: {kubelet: {pod-infra-container-image: 'pause:3.10'}}}").defining("kubernetes", "1.35.2"));
+            built("remove kubeadm.extraArgs.kubelet.pod-infra-container-image, apply-without-change", PLAN, "kubeadm: {extraArgs: {kubelet: {pod-infra-container-image: 'pause:3.10'}}}").defining("kubernetes", "1.35.2"));
     }
 
     /** Definitions that are refused without a look at hosts, by the edit that makes them valid. */
@@ -390,6 +390,10 @@ class FollowedRemediesTest {
                 if (advice.name().matches("remove .*[*\\[].*")) {
                     site.definition = Definition.parse(
                             Definition.edit(Definition.toJson(site.definition), Fix.of("", List.of(action))));
+                } else if (action.id().equals("apply-without-change")
+                        && row.names().contains(action.id())) {
+                    kha.apply(confirmed(kha.plan(site.definition.with(c -> c.kubernetes("1.34.2")))))
+                            .orThrow();
                 } else if (advice.isPossible(site)) {
                     advice.follow(site, kha);
                     advice.command().ifPresent(site::run);
