@@ -46,9 +46,11 @@ public final class Disagreements {
         }
         obstacles = obstacles.isEmpty() ? Obstacles.of(found, masters) : obstacles;
         try {
-            return obstacles.isEmpty()
-                    ? differences(read(found, defined, masters), asRunning(found, defined, masters))
-                    : words(obstacles);
+            if (!obstacles.isEmpty()) {
+                return words(obstacles);
+            }
+            var has = read(found, defined, masters);
+            return differences(has, asRunning(has, defined));
         } catch (InvalidClusterException e) {
             return words(e.diagnostics());
         }
@@ -56,7 +58,10 @@ public final class Disagreements {
 
     /** The definition without the edits that the plan makes after the adoption: the endpoint and the SANs. */
     public static Cluster asRunning(FoundCluster found, Cluster defined, List<NodeFiles> masters) {
-        var has = read(found, defined, masters);
+        return asRunning(read(found, defined, masters), defined);
+    }
+
+    private static Cluster asRunning(Cluster has, Cluster defined) {
         // kha cannot take over an address that somebody else provides.
         var same = has.endpoint().address().equals(defined.endpoint().address());
         var names = has.kubeadm().certSans().toArray(String[]::new);

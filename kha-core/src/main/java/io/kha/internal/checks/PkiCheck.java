@@ -25,14 +25,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that given CAs can sign and are valid now, and that the lifetimes of certificates fit together. */
-final class PkiCheck implements Check {
+record PkiCheck(Instant now) implements Check {
     private static final Duration CENTURY = Duration.ofDays(36_500);
-
-    private final Instant now;
-
-    PkiCheck(Instant now) {
-        this.now = now;
-    }
 
     @Override
     public void check(Draft draft, Findings findings) {

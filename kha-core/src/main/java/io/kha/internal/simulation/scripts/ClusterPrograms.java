@@ -37,6 +37,7 @@ import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.Engine;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -155,20 +156,20 @@ public final class ClusterPrograms {
             SimulatedFleet fleet, SimulatedHost host, List<String> argv, byte[] input, EtcdctlProgram etcdctl) {
         if (argv.get(1).equals("info")) {
             if (argv.get(3).contains("RegistryConfig")
-                    && HostParts.of(host).containers.answers(io.kha.transport.Engine.DOCKER)) {
+                    && HostParts.of(host).containers.answers(Engine.DOCKER)) {
                 return Dockerd.mirrors(host);
             }
-            return HostParts.of(host).containers.answers(io.kha.transport.Engine.DOCKER)
+            return HostParts.of(host).containers.answers(Engine.DOCKER)
                     ? Program.ok(Kubelet.dockerDriver(host) + "\n")
                     : new CommandAnswer(0, "\n", "Cannot connect to the Docker daemon"); // as from Docker 23 on
         }
         if (argv.get(1).equals("version")) {
-            return HostParts.of(host).containers.answers(io.kha.transport.Engine.DOCKER)
+            return HostParts.of(host).containers.answers(Engine.DOCKER)
                     ? Program.ok("1.24\n")
                     : Program.failed(1, "Cannot connect to the Docker daemon");
         }
         if (argv.get(1).equals("ps")) {
-            return HostParts.of(host).containers.answers(io.kha.transport.Engine.DOCKER)
+            return HostParts.of(host).containers.answers(Engine.DOCKER)
                     ? Program.ok(String.join("\n", HostParts.of(host).containers.names()))
                     : Program.failed(1, "Cannot connect to the Docker daemon at unix:///var/run/docker.sock.");
         }
@@ -205,7 +206,7 @@ public final class ClusterPrograms {
                 : FleetParts.of(fleet).runProgram(host, inside, input);
     }
 
-    /** Knows the wait for keepalived's check, the search for closed ports, and connecting to an address and port. */
+    /** Runs the stand-in for a script, which is named by its {@code $0}. */
     private static CommandAnswer bash(SimulatedFleet fleet, SimulatedHost host, List<String> argv) {
         if (argv.size() == 2) {
             return SnapshotTimers.run(host, argv.get(1));
@@ -213,47 +214,31 @@ public final class ClusterPrograms {
         if (argv.get(2).startsWith("[ ! -e \"$0\" ] || exit 0")) {
             return Program.ok(""); // no firewall
         }
-        if (argv.indexOf("agent-ready") == 3) {
-            return Program.ok(""); // simulated pods run as soon as their kubelet does
-        }
-        if (argv.indexOf("kha-gate") == 3) {
-            return GateCommand.run(host, argv.get(4));
-        }
-        if (argv.indexOf("etcd-txn") == 3) {
-            return EtcdTxn.run(host, argv.subList(4, argv.size()));
-        }
-        if (argv.indexOf("etcd-versions") == 3) {
-            return UnitPrograms.etcdVersions(host, argv.get(4));
-        }
-        if (argv.indexOf("diagnose") == 3) {
-            return DiagnoseScript.run(host, argv.subList(4, argv.size()));
-        }
-        if (argv.indexOf("node-files") == 3) {
-            return Program.ok(new KubeadmFiles(host).survey());
-        }
-        if (argv.indexOf("kubeconfig-fields") == 3) {
-            return Program.ok(new KubeadmFiles(host).kubeconfigFields(argv.get(4)));
-        }
-        if (argv.indexOf("kubelet-process") == 3) {
-            return Program.ok(HostParts.of(host).kubeletOptions.described(host));
-        }
-        if (argv.indexOf("pod-processes") == 3) {
-            return Program.ok(HostParts.of(host).pods.commandLines(host));
-        }
-        if (argv.indexOf("verify-pod") == 3) {
-            return ProbePods.describe(host);
-        }
-        if (argv.indexOf("stays-up") == 3) {
-            return host.unit("kubelet.service").isActive() ? Program.ok("") : Program.failed(3, "activating\n");
-        }
-        if (argv.indexOf(VipTaken.NAME) == 3) {
-            return Vips.in(fleet).answers(argv.get(4), Integer.parseInt(argv.get(5)))
-                    ? Program.ok(VipTaken.NAME + "\n")
-                    : Program.failed(1, "");
-        }
-        if (argv.indexOf("reset-scope") == 3) {
-            return ResetScript.survey(host, argv.get(4));
-        }
+        return switch (argv.size() > 3 ? argv.get(3) : "") {
+            case "agent-ready" -> Program.ok(""); // simulated pods run as soon as their kubelet does
+            case "kha-gate" -> GateCommand.run(host, argv.get(4));
+            case "etcd-txn" -> EtcdTxn.run(host, argv.subList(4, argv.size()));
+            case "etcd-versions" -> UnitPrograms.etcdVersions(host, argv.get(4));
+            case "diagnose" -> DiagnoseScript.run(host, argv.subList(4, argv.size()));
+            case "node-files" -> Program.ok(new KubeadmFiles(host).survey());
+            case "kubeconfig-fields" -> Program.ok(new KubeadmFiles(host).kubeconfigFields(argv.get(4)));
+            case "kubelet-process" ->
+                Program.ok(HostParts.of(host).kubeletOptions.described(host));
+            case "pod-processes" -> Program.ok(HostParts.of(host).pods.commandLines(host));
+            case "verify-pod" -> ProbePods.describe(host);
+            case "stays-up" ->
+                host.unit("kubelet.service").isActive() ? Program.ok("") : Program.failed(3, "activating\n");
+            case VipTaken.NAME ->
+                Vips.in(fleet).answers(argv.get(4), Integer.parseInt(argv.get(5)))
+                        ? Program.ok(VipTaken.NAME + "\n")
+                        : Program.failed(1, "");
+            case "reset-scope" -> ResetScript.survey(host, argv.get(4));
+            default -> unnamedScript(fleet, host, argv);
+        };
+    }
+
+    /** Recognizes a script by its text: a DNS lookup, connecting to an address and port, or the wait for keepalived's check. */
+    private static CommandAnswer unnamedScript(SimulatedFleet fleet, SimulatedHost host, List<String> argv) {
         if (argv.indexOf("kubectl") == 4 || argv.indexOf("flags") == 3) { // a script that only passes on an answer
             return FleetParts.of(fleet).runProgram(host, argv.subList(4, argv.size()), new byte[0]);
         }
