@@ -120,7 +120,7 @@ public record ClusterStatus(
         return StoredStatus.FORMAT;
     }
 
-    @JsonProperty("leaders")
+    @JsonProperty(value = "leaders", access = JsonProperty.Access.READ_ONLY)
     private Map<String, Leader> leadersByComponent() {
         var all = new LinkedHashMap<String, Leader>();
         leaders.forEach(leader -> all.put(leader.component(), leader));

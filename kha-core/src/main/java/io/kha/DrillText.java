@@ -84,25 +84,29 @@ final class DrillText {
         return text.toString().stripTrailing();
     }
 
+    /** The host on which a part was stopped, who took over, and after how long. */
+    static List<String> cells(DrillAct act, Failover failover) {
+        boolean shared = act.part().equals(Drill.APISERVER) || act.problem().isEmpty();
+        return List.of(
+                failover.from(),
+                failover.to().orElse(shared ? "all others" : "nobody"),
+                failover.after().map(Shown::seconds).orElse(""));
+    }
+
     private static void add(DrillAct act, TextTable table) {
-        var first = true;
         for (var failover : act.failovers()) {
+            boolean first = failover.equals(act.failovers().getFirst());
+            var cells = cells(act, failover);
             table.row(
                     first ? act.part() : "",
-                    failover.from(),
-                    failover.to()
-                            .orElse(
-                                    act.part().equals(Drill.APISERVER)
-                                                    || act.problem().isEmpty()
-                                            ? "all others"
-                                            : "nobody"),
-                    failover.after().map(Shown::seconds).orElse(""),
+                    cells.get(0),
+                    cells.get(1),
+                    cells.get(2),
                     first ? Shown.seconds(act.longestOutage()) : "",
                     first
                             ? "after "
                                     + Duration.between(act.began(), act.ended()).toSeconds() + " s"
                             : "");
-            first = false;
         }
         if (!act.problem().isEmpty()) {
             table.note("Problem: " + act.part() + ": " + act.problem());

@@ -16,10 +16,14 @@ import org.jspecify.annotations.Nullable;
 public interface Event extends JsonDocument {
 
     /** The name of the host; empty for the start and end of a call, and for the progress of a download, whose step is {@code downloads}. */
-    String host();
+    default String host() {
+        return "";
+    }
 
     /** The id of the step; empty if the event does not belong to a step. */
-    String step();
+    default String step() {
+        return "";
+    }
 
     /**
      * Jackson ignores this for a program's own event, and writes that like any other class. An event gets kha's form by naming
@@ -60,11 +64,6 @@ public interface Event extends JsonDocument {
         /** Without the annotation, Jackson would take the only component for the whole JSON value. */
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Downloading {}
-
-        @Override
-        public String host() {
-            return "";
-        }
 
         @Override
         public String step() {
@@ -154,16 +153,6 @@ public interface Event extends JsonDocument {
         public CallStarted {}
 
         @Override
-        public String host() {
-            return "";
-        }
-
-        @Override
-        public String step() {
-            return "";
-        }
-
-        @Override
         public String toString() {
             return call + " started";
         }
@@ -179,16 +168,6 @@ public interface Event extends JsonDocument {
      */
     record CallEnded(String call, Duration took, String result, Optional<ErrorCode> code)
             implements JsonDocument, Event {
-        @Override
-        public String host() {
-            return "";
-        }
-
-        @Override
-        public String step() {
-            return "";
-        }
-
         @Override
         public String toString() {
             return call + " " + result + code.map(it -> " (" + it + ")").orElse("") + " in " + took.toMillis() + " ms";

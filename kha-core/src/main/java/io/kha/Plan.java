@@ -62,8 +62,7 @@ public final class Plan implements JsonDocument {
         parts.problems = document.problems().stream()
                 .map(it -> it.read(cluster.warnings()))
                 .toList();
-        parts.highlights =
-                document.highlights().stream().map(PlanDocument.Said::read).toList();
+        parts.highlights = document.highlights();
         parts.executions = document.executions();
         parts.saved = true;
         parts.format = document.format();
@@ -101,7 +100,7 @@ public final class Plan implements JsonDocument {
                         updatesHistory(),
                         digest(),
                         (int) estimate().orElse(Duration.ZERO).toSeconds(),
-                        parts.highlights.stream().map(PlanDocument.Said::of).toList(),
+                        parts.highlights,
                         Resolution.addresses(parts.cluster),
                         PlanDocument.destroys(parts.steps),
                         parts.executions,

@@ -96,7 +96,7 @@ public record Report(
     /** An entry of the key {@code findings}. */
     record Finding(Diagnostic.Severity severity, String check, String host, String what, String remedy) {}
 
-    @JsonProperty("findings")
+    @JsonProperty(value = "findings", access = JsonProperty.Access.READ_ONLY)
     List<Finding> briefFindings() {
         return findings.stream()
                 .map(it -> new Finding(it.severity(), it.check(), it.where(), it.what(), it.remedy()))

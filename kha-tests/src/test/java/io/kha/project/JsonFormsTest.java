@@ -14,6 +14,7 @@ import io.kha.Backup;
 import io.kha.Bundle;
 import io.kha.Cancellation;
 import io.kha.Cluster;
+import io.kha.ClusterStatus;
 import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.DownloadReport;
@@ -23,7 +24,6 @@ import io.kha.DrillReport;
 import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Failover;
-import io.kha.Fix;
 import io.kha.Images;
 import io.kha.InvalidClusterException;
 import io.kha.JoinCommand;
@@ -46,7 +46,6 @@ import io.kha.UnfinishedWork;
 import io.kha.Version;
 import io.kha.examples.Simulated;
 import io.kha.internal.bundle.Index;
-import io.kha.internal.engine.Statuses;
 import io.kha.step.Recipe;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -426,13 +425,22 @@ class JsonFormsTest {
                     assertEquals(JSON.readTree(own), JSON.readTree(jackson.write(value)));
                 }
                 assertEquals(began, jackson.read(jackson.write(began), Event.Began.class));
-                var status = Statuses.of(
-                        Definition.parse(DEFINITION),
-                        Instant.EPOCH,
-                        it -> it.unfinished("a", List.of(), "b", "c", List.of(Fix.of("c", List.of()))));
+                var status = ClusterStatus.read("""
+                        {"format": 1, "cluster": "prod", "at": "1970-01-01T00:00:00Z", "hosts": [], "otherNodes": [], "etcd": [],
+                         "leaders": {"etcd": {"known": false, "hosts": [], "reason": ""}}, "certificates": [], "unknown": [],
+                         "unfinished": [{"kind": "apply", "hosts": [], "what": "it stopped", "remedy": "apply"}]}
+                        """);
                 var warning = status.diagnostics().getFirst();
+                var failure = warning.withFailure("a/b", "run", 1, "no room");
+                var report = new Report(
+                        List.of(),
+                        List.of(failure),
+                        Optional.empty(),
+                        Optional.of(failure),
+                        List.of(new Report.Group(List.of(failure), 0)),
+                        "");
                 var fix = warning.remedies().getFirst();
-                for (var value : List.of(status, warning, fix, fix.actions().getFirst())) {
+                for (var value : List.of(status, warning, fix, fix.actions().getFirst(), report)) {
                     assertEquals(value, jackson.read(jackson.write(value), value.getClass()));
                 }
                 assertEquals("\"******\"", jackson.write(Secret.of(PASSWORD)));

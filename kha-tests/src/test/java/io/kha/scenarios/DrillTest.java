@@ -163,6 +163,28 @@ class DrillTest {
     }
 
     @Test
+    void thePageAndTheTextAgreeThatOthersServeForAHostWithoutVip() {
+        var now = fleet.clock().instant();
+        var stop = new Failover("m1", now, Optional.empty(), Optional.empty());
+        var act = new DrillAct(Drill.HOST, now, now.plusSeconds(9), List.of(stop), List.of(), List.of());
+        var report = new DrillReport(
+                "prod",
+                now,
+                now.plusSeconds(60),
+                0,
+                0,
+                List.of(act),
+                Map.of(),
+                Optional.empty(),
+                false,
+                List.of(),
+                List.of(),
+                List.of());
+        assertTrue(report.toString().contains("all others"), report::toString);
+        assertTrue(report.toHtml().contains("<td>all others</td>"), report::toHtml);
+    }
+
+    @Test
     void textOfUsersStaysTextOnThePage() {
         var now = fleet.clock().instant();
         var stop = new Failover("<i>", now, Optional.empty(), Optional.empty());

@@ -4,6 +4,12 @@ import io.kha.Diagnostic;
 import io.kha.Event;
 import io.kha.Outcome;
 import io.kha.RunEvent;
+import io.kha.internal.document.TimelinePage.Arrow;
+import io.kha.internal.document.TimelinePage.Bar;
+import io.kha.internal.document.TimelinePage.LegendEntry;
+import io.kha.internal.document.TimelinePage.Line;
+import io.kha.internal.document.TimelinePage.Row;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.TextTemplate;
 import io.kha.step.Fleet;
@@ -13,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /** An apply as a page with a time line: the steps of each host, and the longest chain of steps that waited for each other. */
 public final class ApplyPage {
+    private static final List<LegendEntry> LEGEND = List.of(
+            new LegendEntry("chain", "the critical path: each step waited for the one before"),
+            new LegendEntry("rest", "other steps"));
+
     private final Map<List<String>, Work> all;
     private final Deque<Work> chain;
     private final TimeAxis axis;
@@ -71,38 +80,33 @@ public final class ApplyPage {
                 .map(work -> Shown.lines(work.host() + ": " + work.step() + ": " + work.failure()));
         var problems =
                 Stream.concat(failure.stream().map(Diagnostic::message), others).toList();
-        var values = new LinkedHashMap<String, Object>();
-        values.put("title", "Apply to " + event.cluster() + (simulated ? " (simulated)" : ""));
-        values.put("passed", outcome instanceof Outcome.Applied);
         var verdict = switch (outcome) {
             case null -> problems.isEmpty() ? "" : "failed";
             case Outcome.Applied _ -> "succeeded";
             case Outcome.Failed _ -> "failed";
             case Outcome.Postponed _, Outcome.Cancelled _ -> "not finished";
         };
-        values.put("verdict", verdict);
-        values.put("facts", changes(events, outcome) + facts(event));
-        values.put("problems", problems);
-        values.put("height", Bar.TOP + rows.size() * Bar.ROW + 22);
-        values.put("floor", Bar.TOP - 6);
-        values.put("bands", List.of());
-        values.put("marks", timed ? axis.marks() : List.of());
-        values.put("rows", rows());
-        values.put("arrows", arrows());
-        values.put(
-                "legend",
-                List.of(
-                        Bar.key("chain", "the critical path: each step waited for the one before"),
-                        Bar.key("rest", "other steps")));
-        values.put("head", List.of("Critical path", "On", "Started after", "Waited", "Took"));
-        values.put("lines", lines());
-        if (!timed) {
-            values.put("head", List.of("Step", "On"));
-            values.put(
-                    "lines",
-                    all.values().stream().map(it -> line(it.step(), it.host())).toList());
-        }
-        return TimeAxis.PAGE.with(values);
+        return new TimelinePage(
+                        "Apply to " + event.cluster() + (simulated ? " (simulated)" : ""),
+                        outcome instanceof Outcome.Applied,
+                        verdict,
+                        List.of(),
+                        changes(events, outcome) + facts(event),
+                        problems,
+                        List.of(),
+                        timed ? axis.marks() : List.of(),
+                        rows(),
+                        arrows(),
+                        LEGEND,
+                        timed
+                                ? List.of("Critical path", "On", "Started after", "Waited", "Took")
+                                : List.of("Step", "On"),
+                        timed
+                                ? lines()
+                                : all.values().stream()
+                                        .map(it -> line(it.step(), it.host()))
+                                        .toList())
+                .html();
     }
 
     /** An outcome also counts the steps whose work an earlier step has done. */
@@ -115,8 +119,7 @@ public final class ApplyPage {
                 .filter(it -> it instanceof Event.Proven && all.containsKey(List.of(it.host(), it.step())))
                 .count();
         long along = applied.changes() - worked;
-        return applied.changes()
-                + (applied.changes() == 1 ? " change" : " changes")
+        return Shown.counted(applied.changes(), "change")
                 + (along > 0 ? ", " + along + " of them made by another step. " : ". ");
     }
 
@@ -133,17 +136,17 @@ public final class ApplyPage {
                 + ", run " + event.run();
     }
 
-    private List<Map<String, ?>> rows() {
-        var bars = new HashMap<String, List<Map<String, ?>>>();
-        all.values()
-                .forEach(work -> bars.computeIfAbsent(work.host(), _ -> new ArrayList<>())
-                        .add(bar(work)));
-        var drawn = new ArrayList<Map<String, ?>>();
-        rows.forEach((host, number) -> drawn.add(Bar.row(host, number, bars.getOrDefault(host, List.of()))));
+    private List<Row> rows() {
+        var byHost = Lists.grouped(List.copyOf(all.values()), Work::host);
+        var drawn = new ArrayList<Row>();
+        rows.forEach((host, number) -> drawn.add(Row.of(
+                host,
+                number,
+                byHost.getOrDefault(host, List.of()).stream().map(this::bar).toList())));
         return drawn;
     }
 
-    private Map<String, ?> bar(Work work) {
+    private Bar bar(Work work) {
         var kind = !work.failure().isEmpty() ? "bad" : chain.contains(work) ? "chain" : "rest";
         var x = axis.x(work.began());
         return Bar.named(
@@ -155,16 +158,12 @@ public final class ApplyPage {
     }
 
     /** From host to host along the longest chain. */
-    private List<Map<String, ?>> arrows() {
-        var arrows = new ArrayList<Map<String, ?>>();
+    private List<Arrow> arrows() {
+        var arrows = new ArrayList<Arrow>();
         Work before = null;
         for (var work : chain) {
             if (before != null && !before.host().equals(work.host())) {
-                arrows.add(Map.of(
-                        "x1", axis.x(before.ended()),
-                        "y1", middle(before),
-                        "x2", axis.x(work.began()),
-                        "y2", middle(work)));
+                arrows.add(new Arrow(axis.x(before.ended()), middle(before), axis.x(work.began()), middle(work)));
             }
             before = work;
         }
@@ -172,12 +171,12 @@ public final class ApplyPage {
     }
 
     private int middle(Work work) {
-        return Bar.TOP + rows.getOrDefault(work.host(), 0) * Bar.ROW + Bar.ROW / 2 - 3;
+        return Row.middle(rows.getOrDefault(work.host(), 0));
     }
 
     /** The steps of the longest chain that matter, with the time that passed between them: for locks, reads and other hosts. */
-    private List<Map<String, ?>> lines() {
-        var lines = new ArrayList<Map<String, ?>>();
+    private List<Line> lines() {
+        var lines = new ArrayList<Line>();
         var matters = Duration.between(axis.began(), axis.ended()).dividedBy(100);
         var before = axis.began();
         int brief = 0;
@@ -196,12 +195,12 @@ public final class ApplyPage {
                     Shown.seconds(work.took())));
         }
         if (brief > 0) {
-            lines.add(line(brief + (brief == 1 ? " shorter step" : " shorter steps"), "", "", "", ""));
+            lines.add(line(Shown.counted(brief, "shorter step"), "", "", "", ""));
         }
         return lines;
     }
 
-    private static Map<String, ?> line(String... cells) {
-        return Map.of("cells", List.of(cells), "problem", "");
+    private static Line line(String... cells) {
+        return new Line(List.of(cells), "");
     }
 }

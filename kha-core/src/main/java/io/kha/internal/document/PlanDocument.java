@@ -1,7 +1,9 @@
 package io.kha.internal.document;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.kha.ErrorCode;
 import io.kha.Highlight;
+import io.kha.JsonDocument;
 import io.kha.KhaException;
 import io.kha.PlannedStep;
 import io.kha.Wording;
@@ -12,6 +14,7 @@ import io.kha.internal.util.GivenText;
 import io.kha.internal.util.JsonSize;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.LineEndings;
+import io.kha.internal.util.RecordIntrospector;
 import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -59,7 +62,7 @@ public record PlanDocument(
         boolean updatesHistory,
         String digest,
         int estimate,
-        List<Said> highlights,
+        List<Highlight> highlights,
         Map<String, String> addresses,
         List<Map<String, String>> destroys,
         int executions,
@@ -74,6 +77,8 @@ public record PlanDocument(
     private static final String MORE_HEAP = ": check that it is the right file, or give the JVM more heap with -Xmx";
     static final String TOO_LARGE = "the plan cannot be read: it needs more memory than the JVM has" + MORE_HEAP;
     private static final ObjectMapper JSON = JsonTrees.mapper(JsonTrees.factory())
+            .annotationIntrospector(new RecordIntrospector())
+            .addMixIn(JsonDocument.class, Strict.class)
             .enable(SerializationFeature.INDENT_OUTPUT)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
@@ -82,24 +87,9 @@ public record PlanDocument(
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
             .build();
 
-    /** The fields of a highlight. The action and the components came with format 5, and are optional. */
-    public record Said(
-            String kind,
-            String subject,
-            String before,
-            String after,
-            List<String> hosts,
-            String action,
-            List<String> components,
-            String text) {
-        public static Said of(Highlight it) {
-            return JSON.convertValue(it.toMap(), Said.class);
-        }
-
-        public Highlight read() {
-            return Highlight.of(kind, subject, before, after, hosts, text).withAction(action, components);
-        }
-    }
+    /** Takes the place of {@link JsonDocument}'s own annotation, which ignores unknown fields. */
+    @JsonIgnoreProperties
+    private interface Strict {}
 
     /** The field {@code destroys} of a plan with these steps. */
     public static List<Map<String, String>> destroys(List<PlannedStep> steps) {

@@ -4,12 +4,8 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Fix;
 import io.kha.internal.util.Diagnostics;
-import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
-import java.lang.reflect.RecordComponent;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A {@link Diagnostic} in a saved plan. Format 4 has only the first six fields, and earlier ones the first four. */
@@ -23,27 +19,19 @@ public record SavedProblem(
         String headline,
         List<String> details,
         List<String> hosts,
-        List<SavedFix> remedies) {
-    private static final List<String> KEYS = Stream.of(SavedProblem.class.getRecordComponents())
-            .map(RecordComponent::getName)
-            .toList();
-
-    public record SavedFix(String text, List<String> lines, List<SavedAction> actions) {
-        Fix read() {
-            return Fix.of(
-                            text,
-                            actions.stream()
-                                    .map(it -> Fix.Action.of(it.kind, it.id, it.hosts, it.arguments))
-                                    .toList())
-                    .withLines(lines);
-        }
-    }
-
-    public record SavedAction(String kind, String id, List<String> hosts, Map<String, String> arguments) {}
-
+        List<Fix> remedies) {
     public static SavedProblem of(Diagnostic it) {
-        ObjectNode fields = JsonTrees.JSON.valueToTree(it.toMap());
-        return JsonTrees.JSON.convertValue(fields.retain(KEYS), SavedProblem.class);
+        return new SavedProblem(
+                it.severity(),
+                it.where(),
+                it.what(),
+                it.remedy(),
+                it.code().id(),
+                it.code().retryable(),
+                it.headline(),
+                it.details(),
+                it.hosts(),
+                it.remedies());
     }
 
     /** The fields that came after a format, whose readers reject them. */
@@ -89,8 +77,6 @@ public record SavedProblem(
                 .withCode(knownCode())
                 .withHosts(hosts);
         var it = details.isEmpty() ? plain : plain.withText(what, headline, details);
-        return remedies.isEmpty()
-                ? it
-                : it.withRemedies(remedy, remedies.stream().map(SavedFix::read).toList());
+        return remedies.isEmpty() ? it : it.withRemedies(remedy, remedies);
     }
 }

@@ -1,6 +1,5 @@
 package io.kha.internal.document;
 
-import io.kha.internal.util.TextTemplate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -8,17 +7,15 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** Where times are on a page's time line. */
 public record TimeAxis(Instant began, Instant ended) {
-    /** The page that shows bars along an axis. Every value in it stays text. */
-    public static final TextTemplate PAGE = new TextTemplate(TimeAxis.class, "timeline.html");
-
     private static final double LEFT = 130;
     private static final double RIGHT = 975;
     private static final int MARKS = 12;
     private static final List<Integer> STEPS = List.of(1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600);
+
+    public record Mark(double x, String text) {}
 
     public double x(Instant at) {
         var whole = Math.max(1, Duration.between(began, ended).toMillis());
@@ -38,16 +35,13 @@ public record TimeAxis(Instant began, Instant ended) {
     }
 
     /** Marks at round times, as minutes and seconds since the beginning. */
-    public List<Map<String, ?>> marks() {
+    public List<Mark> marks() {
         var whole = Duration.between(began, ended).toSeconds();
         var step = STEPS.stream().filter(s -> whole / s <= MARKS).findFirst().orElse((int) (whole / MARKS) + 1);
-        var marks = new ArrayList<Map<String, ?>>();
+        var marks = new ArrayList<Mark>();
         for (long second = 0; second <= whole; second += step) {
-            marks.add(Map.of(
-                    "x",
-                    x(began.plusSeconds(second)),
-                    "text",
-                    String.format(Locale.ROOT, "%d:%02d", second / 60, second % 60)));
+            marks.add(new Mark(
+                    x(began.plusSeconds(second)), String.format(Locale.ROOT, "%d:%02d", second / 60, second % 60)));
         }
         return marks;
     }

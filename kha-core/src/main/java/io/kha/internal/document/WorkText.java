@@ -4,6 +4,7 @@ import io.kha.PlannedStep;
 import io.kha.internal.step.Area;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,7 +60,7 @@ public final class WorkText {
     static String places(Set<String> names) {
         boolean api = names.contains(Fleet.API.name());
         int count = names.size() - (api ? 1 : 0);
-        var hosts = count + (count == 1 ? " host" : " hosts");
+        var hosts = Shown.counted(count, "host");
         return !api ? hosts : count == 0 ? "the API" : hosts + " and the API";
     }
 

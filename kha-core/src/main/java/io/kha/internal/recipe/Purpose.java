@@ -15,6 +15,7 @@ import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -86,11 +87,11 @@ final class Purpose {
         var etcd = cluster.etcd().existing().isPresent()
                 ? "an existing etcd"
                 : (cluster.etcd().isStacked() ? "a stacked" : "an external") + " etcd of "
-                        + counted(cluster.etcdMembers().size(), "member");
+                        + Shown.counted(cluster.etcdMembers().size(), "member");
         var lines = new ArrayList<>(List.of(
                 "builds a new cluster of Kubernetes " + cluster.kubernetes() + ", with " + cluster.runtime(),
-                counted(cluster.masters().size(), "master") + ", "
-                        + counted(cluster.workers().size(), "worker") + ", " + etcd,
+                Shown.counted(cluster.masters().size(), "master") + ", "
+                        + Shown.counted(cluster.workers().size(), "worker") + ", " + etcd,
                 "API endpoint " + cluster.endpoint().hostPort()
                         + (cluster.endpoint() instanceof NodeProxy ? " (node proxy)" : "") + ", pod network "
                         + (cluster.network().podSubnet() + " (").stripLeading()
@@ -100,10 +101,6 @@ final class Purpose {
             lines.add("add-ons: " + Lists.few(addons));
         }
         return lines.stream().flatMap(line -> said("build", line).stream()).toList();
-    }
-
-    private static String counted(int count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     private static List<Highlight> said(String subject, String text) {
