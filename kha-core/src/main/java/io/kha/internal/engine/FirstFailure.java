@@ -118,16 +118,8 @@ final class FirstFailure {
         of(facts.trouble(host).code(), node, "", silence, facts.remedy(host).and(", then ", Remedy.RETRY));
     }
 
-    void of(ErrorCode code, Graph.Node node, String operation, String said, String remedy) {
-        of(code, node.host().name(), node.step().id(), operation, -1, said, remedy);
-    }
-
     void of(ErrorCode code, Graph.Node node, String operation, String said, Remedies remedies) {
         of(code, node.host().name(), node.step().id(), operation, -1, said, remedies);
-    }
-
-    void of(ErrorCode code, String host, String step, String operation, int exit, String said, String remedy) {
-        of(code, host, step, operation, exit, said, Remedies.of(remedy));
     }
 
     void of(Diagnostic why) {
