@@ -12,7 +12,6 @@ import io.kha.Host;
 import io.kha.HostStatus;
 import io.kha.Leader;
 import io.kha.UnfinishedWork;
-import io.kha.internal.pki.CertificateText;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.security.cert.CertificateParsingException;
@@ -147,7 +146,7 @@ public final class StatusValues {
         return instances;
     }
 
-    public StatusValues certificate(String host, String file, X509Certificate it) {
+    public StatusValues certificate(String host, String file, X509Certificate it, String pem) {
         try {
             var names = Stream.ofNullable(it.getSubjectAlternativeNames())
                     .flatMap(Collection::stream)
@@ -159,7 +158,7 @@ public final class StatusValues {
                     it.getIssuerX500Principal().getName(),
                     it.getNotAfter().toInstant(),
                     names.toList(),
-                    Optional.of(CertificateText.of(it))));
+                    Optional.of(pem)));
             return this;
         } catch (CertificateParsingException e) {
             throw ErrorCode.CERTIFICATE_PROBLEM.exception(host + ": the names in " + file + " cannot be read", e);

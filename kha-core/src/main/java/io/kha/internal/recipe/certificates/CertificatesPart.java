@@ -37,16 +37,17 @@ public final class CertificatesPart implements StatusPart {
         for (var path : CertificatesCheck.paths(seen.host(), fleet.cluster())) {
             try {
                 CertificateText.read(seen.get(new Read.Certificates(path)))
-                        .forEach(certificate -> status.certificate(host, path, certificate));
+                        .forEach(it -> status.certificate(host, path, it, CertificateText.of(it)));
             } catch (BadPemException e) {
                 status.unknown(host + ": the certificate in " + path + " cannot be read: " + e.getMessage());
             }
         }
         if (fleet.cluster().masters().contains(seen.host())) {
             var ca = seen.get(new Read.Certificates(CaFiles.CLUSTER.certificate()));
-            KubectlUsers.certificates(seen, fleet.cluster(), ca)
-                    .forEach((path, pem) -> status.certificate(
-                            host, path, CertificateText.read(pem).getFirst()));
+            KubectlUsers.certificates(seen, fleet.cluster(), ca).forEach((path, pem) -> {
+                var it = CertificateText.read(pem).getFirst();
+                status.certificate(host, path, it, CertificateText.of(it));
+            });
         }
     }
 }
