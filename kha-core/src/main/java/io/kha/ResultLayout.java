@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.document.ProblemLayout;
+import io.kha.internal.document.RootCause;
 import io.kha.internal.document.Unhealthy;
 import io.kha.internal.util.Diagnostics;
 import io.kha.transport.CommandAnswer;
@@ -101,7 +102,7 @@ final class ResultLayout {
                 .map(it -> it + "\n" + report.counts())
                 .orElse(verdict));
         var groups = report.groups();
-        var next = report.rootCause().map(Diagnostic::remedies).orElse(List.of());
+        var next = report.rootCause().map(ResultLayout::next).orElse(List.of());
         text.append('\n');
         if (!next.isEmpty()) {
             text.append("  cause: " + report.rootCause().orElseThrow().what() + "\n");
@@ -121,6 +122,15 @@ final class ResultLayout {
         var all = (text + report.leaders()).stripTrailing();
         boolean scrolls = ProblemLayout.wrapped(all, 100).lines().count() > REPORT_ROWS;
         return scrolls ? all + "\n\n" + verdict : all;
+    }
+
+    /** The remedies of a root cause, or its short text in place of long ones. An unreachable host's finding is shown without its own. */
+    private static List<Fix> next(Diagnostic cause) {
+        boolean isLong =
+                cause.remedies().stream().mapToInt(it -> it.text().length()).sum() > RootCause.SHORT_REMEDY;
+        return isLong && !cause.code().equals(ErrorCode.HOST_UNREACHABLE)
+                ? List.of(Fix.of(cause.remedy(), List.of()))
+                : cause.remedies();
     }
 
     /** A finding without the advice that the root cause has given. That for an unreachable host has all of it. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.internal.document.ProblemLayout;
+import io.kha.internal.document.Reports;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
@@ -13,6 +14,7 @@ import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.util.Diagnostics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -89,7 +91,10 @@ class MessagesTest {
 
     private static String cause(Finding it) {
         var causes = new RootCauses(List.of(it), List.of(Host.of("10.0.0.1")), List.of(), Map.of());
-        return causes.summary().orElseThrow().cause();
+        return Reports.of(List.of(), causes, Optional.empty(), "")
+                .rootCause()
+                .orElseThrow()
+                .what();
     }
 
     @Test

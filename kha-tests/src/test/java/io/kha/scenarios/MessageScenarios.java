@@ -133,6 +133,10 @@ public final class MessageScenarios implements Supplier<Map<String, List<String>
             site.fleet.host("w1").write("/var/lib/kha/cluster", "other\n");
             inspect(site, CrossingCommand.RESET);
         });
+        onCluster("two silent workers", site -> {
+            site.definition.workers().forEach(site::switchOff);
+            inspect(site, CrossingCommand.APPLY);
+        });
         onCluster("postponed work", site -> {
             CrossingOperation.RENEW_DAMAGED.prepare(site);
             apply(site, CrossingCommand.RENEW);

@@ -145,6 +145,14 @@ class RootCauseTest extends WithSnapshots {
         var next = kha.verify(cluster).toString().lines().toList().get(2);
         says("make ip-10-0-0-1 reachable", next);
         says("(likewise ip-10-0-0-2, ip-10-0-0-3)", next);
+        var reach = kha.verify(cluster)
+                .rootCause()
+                .orElseThrow()
+                .remedies()
+                .getFirst()
+                .actions()
+                .getFirst();
+        assertEquals("manual make-reachable [" + MASTERS + "]", reach.toString());
     }
 
     @Test

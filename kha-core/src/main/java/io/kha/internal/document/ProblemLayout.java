@@ -5,7 +5,7 @@ import io.kha.ErrorCode;
 import io.kha.Fix;
 import io.kha.Host;
 import io.kha.Wording;
-import io.kha.internal.model.RootCauses;
+import io.kha.internal.model.HostPlaceholders;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -69,8 +69,8 @@ public final class ProblemLayout {
 
     /** The problems of each block that {@link #all} shows. */
     public static Collection<List<Diagnostic>> groups(List<Diagnostic> problems, List<Host> hosts) {
-        var addresses = hosts.stream().collect(Collectors.toMap(Host::name, Host::address, (a, _) -> a));
-        return Lists.grouped(problems, it -> label(it) + RootCauses.general(words(it), it.where(), addresses))
+        var placeholders = HostPlaceholders.of(hosts);
+        return Lists.grouped(problems, it -> label(it) + placeholders.in(it.what() + "\n" + it.remedy(), it.where()))
                 .values();
     }
 
@@ -119,7 +119,10 @@ public final class ProblemLayout {
                 .toList();
         if (Remedy.REACH.is(actions.getFirst()) && actions.stream().skip(1).allMatch(Remedy.RETRY::is)) {
             var then = actions.size() > 1 ? ", then plan again" : "";
-            return Optional.of(Fix.of(Remedy.REACH.in(Wording.COMMAND, Lists.few(hosts)) + then, List.of()));
+            var forAll = actions.stream()
+                    .map(it -> Fix.Action.of(it.kind(), it.id(), hosts, it.arguments()))
+                    .toList();
+            return Optional.of(Fix.of(Remedy.REACH.in(Wording.COMMAND, Lists.few(hosts)) + then, forAll));
         }
         return wording.filter(_ -> actions.stream().allMatch(Remedy.RETRY::is) && hosts.size() > 1)
                 .map(it -> Remedy.PLAN_WITHOUT.mention(hosts).text(it))
@@ -128,10 +131,6 @@ public final class ProblemLayout {
 
     private static String named(List<String> places, int most) {
         return places.size() > most ? Lists.few(places) : String.join(", ", places);
-    }
-
-    private static String words(Diagnostic it) {
-        return it.what() + "\n" + it.remedy();
     }
 
     /** The position in a text, and the host or setting. */

@@ -1,6 +1,5 @@
 package io.kha.internal.model;
 
-import io.kha.Diagnostic.Severity;
 import io.kha.Host;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Finding.Kind;
@@ -10,11 +9,8 @@ import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The findings of a report as people read them: root causes first, consequences counted, and equal ones once. Immutable. */
@@ -22,11 +18,7 @@ public final class RootCauses {
     /** The place of a plan's warning that names a root cause. It has a space, so it is no host's name. */
     public static final String IN_PLAN = "root cause";
 
-    private static final int SHORT = 150;
-    private static final int LOGGED = 95;
-    private static final int LONG = 240;
-
-    private final Map<String, String> addresses = new HashMap<>();
+    private final HostPlaceholders placeholders;
     private final List<Finding> classified;
     private final List<String> central;
     private final Map<String, Boolean> dependent;
@@ -36,7 +28,7 @@ public final class RootCauses {
      * @param dependent the ids of the checks that look at what runs, and so find consequences; true for those that ask the API
      */
     public RootCauses(List<Finding> classified, List<Host> hosts, List<Host> central, Map<String, Boolean> dependent) {
-        hosts.forEach(host -> addresses.put(host.name(), host.address()));
+        this.placeholders = HostPlaceholders.of(hosts);
         this.central = Lists.with(central, Fleet.API).stream().map(Host::name).toList();
         this.dependent = Map.copyOf(dependent);
         this.classified = withLostFilesOnce(classified);
@@ -82,34 +74,23 @@ public final class RootCauses {
         return all.stream().map(Finding::listed).toList().indexOf(root.listed());
     }
 
-    /** The root cause and the first thing to do. */
-    public record Summary(String cause, String next) {}
-
-    /** Empty without an error. */
-    public Optional<Summary> summary() {
+    /** The most urgent error, and the findings of other hosts with the same cause. Empty without an error or without hosts. */
+    public List<Finding> mostUrgent() {
         var shown = folded(causesFirst());
-        if (!addresses.isEmpty() && !shown.isEmpty() && isError(shown.getFirst())) {
-            var first = shown.getFirst().summary();
-            var hosts = shown.stream()
-                    .map(Finding::summary)
-                    .filter(other -> other.what().equals(first.what()))
-                    .flatMap(other -> other.hosts().stream())
-                    .distinct()
-                    .toList();
-            var cause = (hosts.isEmpty() ? "" : Lists.few(hosts) + ": ") + oneLine(shown.getFirst());
-            var next = first.remedy().length() > LONG ? "follow the remedy of the first error below" : first.remedy();
-            var unnamed = hosts.stream()
-                    .filter(host -> general(next, host, addresses).equals(next))
-                    .toList();
-            boolean forOne = first.hosts().size() == 1 && hosts.size() > 1 && unnamed.size() == hosts.size() - 1;
-            return Optional.of(new Summary(cause, next + (forOne ? " (likewise " + Lists.few(unnamed) + ")" : "")));
+        if (placeholders.addresses().isEmpty() || shown.isEmpty() || !isError(shown.getFirst())) {
+            return List.of();
         }
-        return Optional.empty();
+        var cause = shown.getFirst().summary().what();
+        return shown.stream().filter(it -> it.summary().what().equals(cause)).toList();
+    }
+
+    public HostPlaceholders placeholders() {
+        return placeholders;
     }
 
     private List<Finding> folded(List<Finding> findings) {
         var ordered = findings.stream()
-                .sorted(Comparator.comparingInt(this::urgency).thenComparing(it -> it.rank()))
+                .sorted(Comparator.comparingInt(this::urgency).thenComparing(Finding::rank))
                 .toList();
         var shown = new ArrayList<Finding>();
         for (var finding : ordered) {
@@ -167,35 +148,11 @@ public final class RootCauses {
                 finding.severity(),
                 finding.check(),
                 host.isEmpty() ? "" : "HOST",
-                general(finding.what(), host, addresses),
-                general(finding.remedy(), host, addresses));
-    }
-
-    /** A text with placeholders for its host, so that equal texts of several hosts are shown once. */
-    public static String general(String text, String host, Map<String, String> addresses) {
-        var address = addresses.get(host);
-        return address == null ? text : replaced(replaced(text, host, "HOST"), address, "ADDRESS");
-    }
-
-    private static String replaced(String text, String word, String by) {
-        return text.replaceAll("(?<!\\w)" + Pattern.quote(word) + "(?![\\w-])", by);
-    }
-
-    /** A long cause goes without its details, or with only the end of the program's error, which says why. */
-    private static String oneLine(Finding root) {
-        var cause = root.summary();
-        if (cause.what().length() <= SHORT) {
-            return cause.what();
-        }
-        var logged = String.join(" ", cause.details());
-        int excess = logged.length() - LOGGED;
-        if (excess > 0) {
-            return cause.headline() + ": ... " + logged.substring(excess).replaceFirst("^\\S* ", "");
-        }
-        return root.hasOwnCause() ? cause.what() : root.diagnostic().headline();
+                placeholders.in(finding.what(), host),
+                placeholders.in(finding.remedy(), host));
     }
 
     private static boolean isError(Finding finding) {
-        return finding.diagnostic().severity() == Severity.ERROR;
+        return finding.diagnostic().isError();
     }
 }
