@@ -155,7 +155,8 @@ final class Calls {
             String call, String cluster, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
         try {
             var run = id + "-" + count.incrementAndGet();
-            Consumer<Event> tell = it -> listener.offer(RunEvent.of(cluster, run, source.now(), Duration.ZERO, it));
+            Consumer<Event> tell = new ListenerGuard()
+                    .around(it -> listener.offer(RunEvent.of(cluster, run, source.now(), Duration.ZERO, it)));
             // Not to the apply's own listener, which the running apply may be calling too.
             Runnable queued = kind == Kind.PLANNING ? Heartbeat.queued(tell) : () -> {};
             return traced(call, tell, () -> inTurn(cluster, run, kind, own, queued, notBegun, work));
@@ -171,13 +172,7 @@ final class Calls {
         try {
             result = work.get();
         } catch (RuntimeException | Error e) {
-            try {
-                tell.accept(ended(call, start, e));
-            } catch (RuntimeException also) {
-                if (!also.equals(e)) {
-                    e.addSuppressed(also);
-                }
-            }
+            tell.accept(ended(call, start, e));
             throw e;
         }
         tell.accept(ended(call, start, result));

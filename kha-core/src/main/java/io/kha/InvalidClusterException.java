@@ -26,11 +26,7 @@ public final class InvalidClusterException extends KhaException {
 
     /** Throws an exception with the errors among some problems, if there are any. */
     static void throwIfInvalid(String what, List<Diagnostic> problems) {
-        throwErrors(what, Diagnostics.all(ErrorCode.INVALID_DEFINITION, problems));
-    }
-
-    static void throwErrors(String what, List<Diagnostic> problems) {
-        var errors = Diagnostics.errors(problems);
+        var errors = Diagnostics.errors(Diagnostics.all(ErrorCode.INVALID_DEFINITION, problems));
         if (!errors.isEmpty()) {
             throw new InvalidClusterException(errors, what);
         }

@@ -39,7 +39,7 @@ public final class Inventory {
         this.ofFiles = ofFiles;
         this.wording = wording;
         warnings = Lists.concat(ofFiles, roles.problems(wording));
-        InvalidClusterException.throwErrors("the inventory", warnings);
+        InvalidClusterException.throwIfInvalid("the inventory", warnings);
         roles.content().hosts().forEach(each -> hosts.put(each.host(), each));
     }
 
@@ -53,11 +53,6 @@ public final class Inventory {
         /** Copies the list. */
         public Conversion {
             warnings = List.copyOf(warnings);
-        }
-
-        /** The {@link #warnings()} with their codes and details. */
-        public List<Diagnostic> diagnostics() {
-            return warnings;
         }
     }
 
@@ -105,7 +100,7 @@ public final class Inventory {
      * @throws InvalidClusterException if no group gives masters, or the hosts do not fit the rest
      */
     public Conversion convert(Cluster defaults) {
-        InvalidClusterException.throwErrors("the inventory", roles.lackOfMasters(wording));
+        InvalidClusterException.throwIfInvalid("the inventory", roles.lackOfMasters(wording));
         var etcd = hasOwnEtcd() && defaults.etcd().isStacked() ? Etcd.external() : defaults.etcd();
         var kubespray = new Kubespray(roles);
         var cluster = kubespray.into(

@@ -157,7 +157,7 @@ public final class Kha implements AutoCloseable {
 
     /**
      * Like {@link #apply(Plan)}, and reports progress to a listener, on the calling thread. If the listener throws an exception, the apply
-     * waits for the hosts and throws that exception.
+     * goes on: kha logs the exception, and {@link Outcome.Applied} has it as a warning.
      */
     public Outcome apply(Plan plan, Consumer<? super Event> listener) {
         return apply(plan, listener, Cancellation.create());
@@ -699,7 +699,7 @@ public final class Kha implements AutoCloseable {
         /**
          * Adds a listener for the start and end of every call, the events of every apply, the progress of downloads, and warnings. It gets one
          * event at a time, on the thread that made the call. While it blocks, reading calls go on, and the blocked thread delivers their
-         * events afterwards. A listener that is given to
+         * events afterwards. Its exceptions are logged, and stop no call. A listener that is given to
          * {@code apply} is called after this one.
          */
         public Builder listener(Consumer<? super RunEvent> listener) {
@@ -709,7 +709,7 @@ public final class Kha implements AutoCloseable {
 
         /**
          * Adds a log for people: a line with the time for each connection, step, operation, and command that reads a host. Secrets are
-         * masked, and the wording may change. Any thread calls the consumer, one at a time and with the caller's MDC; it must not throw.
+         * masked, and the wording may change. Any thread calls the consumer, one at a time and with the caller's MDC.
          */
         public Builder log(Consumer<? super String> lines) {
             options.logs.add(Objects.requireNonNull(lines, "lines"));

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How an apply ended: {@link Applied}, {@link Postponed}, {@link Cancelled} or {@link Failed}. */
@@ -12,7 +14,7 @@ public sealed interface Outcome extends JsonDocument {
     /** The number of steps that were needed and are finished. */
     int changes();
 
-    /** Why the plan was not fully applied: at least one diagnostic, or none for {@link Applied}. */
+    /** Why the plan was not fully applied: at least one diagnostic. {@link Applied} has only warnings, and usually none. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     List<Diagnostic> diagnostics();
 
@@ -21,16 +23,25 @@ public sealed interface Outcome extends JsonDocument {
      *
      * @param changes the number of steps that were still needed when the apply began, and are now applied
      * @param executions the number of remote executions, on all hosts
+     * @param diagnostics a warning if a listener has thrown an exception
      */
-    record Applied(int changes, int executions) implements Outcome {
-        @Override
-        public List<Diagnostic> diagnostics() {
-            return List.of();
+    record Applied(int changes, int executions, List<Diagnostic> diagnostics) implements Outcome {
+        /** Copies the list. JSON readers pass null for a document without it. */
+        public Applied {
+            diagnostics = List.copyOf(Objects.requireNonNullElse(diagnostics, List.of()));
+        }
+
+        /** Creates an outcome without warnings. */
+        public Applied(int changes, int executions) {
+            this(changes, executions, List.of());
         }
 
         @Override
         public String toString() {
-            return "applied: " + (changes == 0 ? "no changes" : Plan.counted(changes, "change"));
+            return "applied: " + (changes == 0 ? "no changes" : Plan.counted(changes, "change"))
+                    + diagnostics.stream()
+                            .map(it -> "\n  warning: " + it.what())
+                            .collect(Collectors.joining());
         }
     }
 

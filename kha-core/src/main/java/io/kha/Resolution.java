@@ -150,7 +150,7 @@ final class Resolution {
     /** Makes a cluster of settings that pass the checks, before or after its DNS names are resolved. */
     static Cluster checked(Draft draft, Map<String, String> dnsNames, Wording wording) {
         var problems = Validation.of(draft, Instant.now(), wording);
-        InvalidClusterException.throwErrors(title(draft, !dnsNames.isEmpty()), problems);
+        InvalidClusterException.throwIfInvalid(title(draft, !dnsNames.isEmpty()), problems);
         return new Cluster(draft, problems, dnsNames, wording, Sources.NONE.afterChange());
     }
 

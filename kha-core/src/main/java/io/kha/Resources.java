@@ -6,7 +6,6 @@ import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Heartbeat;
 import io.kha.internal.engine.Job;
-import io.kha.internal.engine.SentChanges;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.model.SameCluster;
 import io.kha.internal.operations.BackupRun;
@@ -55,6 +54,7 @@ final class Resources implements AutoCloseable {
     private static final int KEPT_FAILURES = 100;
 
     final Semaphore turn = new Semaphore(1, true);
+    private final ListenerGuard guard = new ListenerGuard();
     private final HostLookup lookup;
     private final String author;
     private final Duration reconnectTimeout;
@@ -80,8 +80,10 @@ final class Resources implements AutoCloseable {
         this.lookup = new HostLookup(transport, options.resolver);
         this.author = options.author;
         this.reconnectTimeout = options.reconnectTimeout;
-        var log = new CallLog(shared.logs());
-        this.listener = shared.listener().andThen(log::event);
+        var log = new CallLog(shared.logs().stream()
+                .<Consumer<? super String>>map(guard::around)
+                .toList());
+        this.listener = guard.around(shared.listener()).andThen(log::event);
         this.resolver = options.resolver;
         var executor = options.executor;
         if (executor == null) {
@@ -105,6 +107,7 @@ final class Resources implements AutoCloseable {
     }
 
     void beginCall(String cluster, String run, Calls.Kind kind) {
+        guard.reset();
         lookup.beginCall();
         engine.beginCall(run, kind.owners(), kind == Calls.Kind.PLANNING || kind == Calls.Kind.FINDING);
         if (kind == Calls.Kind.REPORTING) {
@@ -147,25 +150,25 @@ final class Resources implements AutoCloseable {
             Meter meter,
             Cancellation cancellation)
             throws InterruptedException {
+        Consumer<Event> guarded = guard.around(progress);
         var events = engine.reportWaits(
                 plan.cluster().name(),
-                listener.andThen(event -> meter.andThen(progress).accept(event.event())),
+                listener.andThen(event -> meter.andThen(guarded).accept(event.event())),
                 Heartbeat.SOON,
-                progress instanceof Screen screen ? screen::redraw : () -> {});
+                progress instanceof Screen screen ? () -> guard.run(screen::redraw) : () -> {});
         lookup.beforeApply(plan, engine);
         engine.waitOutOutages(plan, absent, reconnectTimeout, events);
         Job job;
         try {
             job = ClusterJob.of(
-                    plan, recipe, () -> inventories.fetched(plan.cluster(), progress, cancellation), absent, restores);
+                    plan, recipe, () -> inventories.fetched(plan.cluster(), guarded, cancellation), absent, restores);
         } catch (KhaException e) {
             if (cancellation.isCancelled()) { // during a download
                 return cancellation.beforeStart(plan);
             }
             throw e;
         }
-        var sent = new SentChanges();
-        return sent.addedTo(engine.apply(plan, job, author, meter::begin, events, cancellation, sent));
+        return engine.apply(plan, job, author, meter::begin, events, cancellation);
     }
 
     /** Applies a plan with the display of its progress, and keeps a failure for a diagnosis. */
@@ -192,7 +195,10 @@ final class Resources implements AutoCloseable {
         if (failures.size() > KEPT_FAILURES) {
             failures.remove(failures.keySet().iterator().next());
         }
-        return outcome;
+        return outcome instanceof Outcome.Applied(var changes, var executions, var _)
+                ? new Outcome.Applied(
+                        changes, executions, guard.warning().stream().toList())
+                : outcome;
     }
 
     Credentials credentials(Cluster cluster) throws InterruptedException {

@@ -52,7 +52,7 @@ public final class Run {
      *
      * <p>An interrupt cancels the apply. This method still returns the outcome, within two seconds, and keeps the interrupt status.
      *
-     * @throws KhaException if {@link Kha#apply(Plan)} would have thrown it; an exception of the listener is thrown too
+     * @throws KhaException if {@link Kha#apply(Plan)} would have thrown it
      */
     public Outcome await() {
         return await(Duration.ofNanos(Long.MAX_VALUE)).orElseThrow();

@@ -212,7 +212,7 @@ class InventoryTest {
         assertEquals(List.of(), made.warnings());
         assertEquals("gpu", made.cluster().pools().getFirst().name());
         var generic = read("[servers]~db~[cp]~m1");
-        var guess = generic.convert(DEFAULTS).diagnostics().getFirst();
+        var guess = generic.convert(DEFAULTS).warnings().getFirst();
         assertEquals("kha guessed that the group servers has the masters", guess.headline());
         assertEquals(List.of("The group's name is generic, and its hosts are: db"), guess.details());
         says(generic.warnings(), "guessed that the group servers has the masters", ".mastersFrom(");

@@ -113,6 +113,10 @@ abstract class ChangingCommand extends ClusterCommand {
             throw new KhaException(
                     ErrorCode.INVALID_CALL, "--reconnect-timeout must be 0 or more seconds, not " + reconnectSeconds);
         }
+        if (digest != null && !digest.strip().matches("\\p{XDigit}{64}")) {
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL, "--approve needs all 64 hexadecimal digits of the approved plan's digest");
+        }
         Loss.accepting(accepted); // a wrong kind is refused before any host is asked
         if (page != null) {
             requireReplaceable(page, "<!doctypehtml");

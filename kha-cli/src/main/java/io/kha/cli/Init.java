@@ -75,7 +75,7 @@ final class Init extends Subcommand {
             found = workers == null ? found : found.workersFrom(workers);
             found = etcd == null ? found : found.etcdFrom(etcd);
             var made = found.convert(Definition.parse(text));
-            warnings.addAll(made.diagnostics());
+            warnings.addAll(made.warnings());
             terminal().warn(warnings);
             people().print(made.summary());
             text = resource("from-inventory.yaml") + Definition.toYaml(made.cluster());

@@ -66,6 +66,14 @@ class ApprovedPlanTest {
     }
 
     @Test
+    void aMalformedDigestIsRefusedBeforeTheDefinitionIsRead() {
+        for (var digest : List.of("", "abc", "g".repeat(64))) {
+            var printed = kha(Main.FAILED, "apply", "--approve", digest);
+            assertTrue(printed.contains("--approve needs all 64 hexadecimal digits"), printed);
+        }
+    }
+
+    @Test
     void aDigestAcceptsNoLosses() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), DEFINITION);
         kha(Main.DONE, "apply", "--yes");

@@ -12,7 +12,6 @@ import io.kha.examples.Lab;
 import io.kha.internal.engine.CallLog;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.engine.SentChanges;
 import io.kha.internal.operations.ClusterJob;
 import io.kha.internal.recipe.drift.DriftCheck;
 import io.kha.internal.step.Source;
@@ -88,8 +87,7 @@ class ReleasedHostsTest {
                 changes.add("rbac/admins");
             }
             assertEquals(changes, steps(plan), plan.diff());
-            var outcome =
-                    engine.apply(plan, job, "this test", _ -> {}, _ -> {}, Cancellation.create(), new SentChanges());
+            var outcome = engine.apply(plan, job, "this test", _ -> {}, _ -> {}, Cancellation.create());
             assertEquals(Outcome.Applied.class, outcome.getClass(), outcome.toString());
             var second = engine.plan(cluster, job);
             assertEquals(Set.of(), steps(second), second.diff());

@@ -200,8 +200,7 @@ public final class Engine implements AutoCloseable {
             String author,
             Consumer<Plan> begins,
             Consumer<RunEvent> listener,
-            Cancellation cancellation,
-            SentChanges sent)
+            Cancellation cancellation)
             throws InterruptedException {
         var plan = given;
         connections.use(given.cluster());
@@ -226,23 +225,26 @@ public final class Engine implements AutoCloseable {
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
                             _ -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
-                    .or(() -> SavedPlanCheck.stale(given, fresh, planner, () -> highlights(job, planner, facts, true)))
-                    .or(() -> job.needless(given, fresh, fleet));
-            if (stale.isPresent()) {
-                var failure = stale.get();
-                reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.output()));
-                return Outcomes.refused(failure, fresh.errors(), given);
+                    .map(List::of)
+                    .orElseGet(() ->
+                            SavedPlanCheck.stale(given, fresh, planner, () -> highlights(job, planner, facts, true)));
+            var refusal =
+                    stale.isEmpty() ? job.needless(given, fresh, fleet).stream().toList() : stale;
+            if (!refusal.isEmpty()) {
+                var first = refusal.getFirst();
+                reporter.accept(new Event.Failed(first.host(), first.step(), first.output()));
+                return Outcomes.failed(refusal, 0, given, new SentChanges());
             }
         }
         if (plan.isEmpty() && !plan.postponed().isEmpty()) {
-            return Outcomes.stopped(0, plan);
+            return Outcomes.stopped(0, plan, new SentChanges());
         }
         if (plan.isEmpty() && !plan.updatesHistory()) {
             return new Outcome.Applied(0, 0);
         }
         var closing = new ClosingTime(cancellation, source::now);
         if (!plan.isEmpty() && closing.holdsAll(plan, job.recipe())) {
-            return Outcomes.stopped(0, closing.explained(plan, job.recipe()));
+            return Outcomes.stopped(0, closing.explained(plan, job.recipe()), new SentChanges());
         }
         begins.accept(plan);
         connections.tasks().begin();
@@ -260,7 +262,7 @@ public final class Engine implements AutoCloseable {
             cells.computed.put(
                     Plan.class, Optional.of(given)); // for FleetCache.applied: a fresh plan may name fewer losses
             var runner = new Runner(
-                    plan, job, connections, facts, survey, cells, source::now, reporter, cancellation, closing, sent);
+                    plan, job, connections, facts, survey, cells, source::now, reporter, cancellation, closing);
             return runner.run(recorder);
         } finally {
             connections.release();
@@ -280,8 +282,7 @@ public final class Engine implements AutoCloseable {
         var before = outages;
         outages = outages(cluster, SHORT_OUTAGE, _ -> {}, _ -> false);
         try {
-            apply(plan, job, "", _ -> {}, _ -> {}, Cancellation.create(), new SentChanges())
-                    .orThrow();
+            apply(plan, job, "", _ -> {}, _ -> {}, Cancellation.create()).orThrow();
         } finally {
             outages = before;
         }

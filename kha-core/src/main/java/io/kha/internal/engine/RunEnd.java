@@ -38,10 +38,10 @@ record RunEnd(
         }
         var remaining = schedule.remaining(plan, connections.executions() - before, changed);
         if (failed != null) {
-            return Outcomes.failed(List.of(failed), counter.changes(remaining), remaining);
+            return Outcomes.failed(List.of(failed), counter.changes(remaining), remaining, sent);
         }
         return !whole
-                ? Outcomes.stopped(counter.changes(remaining), closing.explained(remaining, job.recipe()))
+                ? Outcomes.stopped(counter.changes(remaining), closing.explained(remaining, job.recipe()), sent)
                 : new Outcome.Applied(counter.changes(remaining), connections.executions() - before);
     }
 

@@ -54,7 +54,7 @@ final class Runner {
     private final LossCheck lossCheck;
     private final Set<Host> busy = new HashSet<>();
     private final Set<String> changed = new HashSet<>();
-    private final SentChanges sent;
+    private final SentChanges sent = new SentChanges();
     private final SecondCheck secondCheck;
     private boolean apiWasDown;
 
@@ -68,9 +68,7 @@ final class Runner {
             Supplier<Instant> clock,
             EventReporter listener,
             Cancellation cancellation,
-            ClosingTime closing,
-            SentChanges sent) {
-        this.sent = sent;
+            ClosingTime closing) {
         this.plan = plan;
         this.job = job;
         this.graph = new Graph(

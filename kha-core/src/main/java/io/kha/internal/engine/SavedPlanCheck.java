@@ -56,29 +56,26 @@ final class SavedPlanCheck {
     }
 
     /** Why the saved plan cannot be applied; empty if it covers everything that is needed now. */
-    static Optional<Diagnostic> stale(Plan saved, Plan now, Planner planner, Supplier<List<Highlight>> edits) {
+    static List<Diagnostic> stale(Plan saved, Plan now, Planner planner, Supplier<List<Highlight>> edits) {
         if (saved.isForAnotherDefinition()) {
-            return Optional.of(
+            return List.of(
                     Retry.after(
                             Failures.of(
                                     ErrorCode.OTHER_DEFINITION,
                                     saved.cluster().name(),
                                     "plan",
                                     otherBuild(saved) + "the plan was saved for another definition: "
-                                            + difference(
-                                                    saved,
-                                                    edits
-                                                            .get()), // Always said, because builds without a commit
-                                                                     // cannot be
-                                    // told apart.
+                                            + difference(saved, edits.get()),
+                                    // Always said, because builds without a commit cannot be told apart.
                                     "plan again with this definition. If it is unchanged, another version of kha read its files differently, such as their CRLF line endings")));
         }
         var missing = MissingSteps.refusal(saved, step -> planner.ops(step).isPresent());
         if (missing.isPresent()) {
-            return missing;
+            return List.of(missing.get());
         }
-        if (!now.errors().isEmpty()) {
-            return Optional.of(Failures.ofPlan(now.errors().getFirst()));
+        var errors = now.errors();
+        if (!errors.isEmpty()) {
+            return Lists.concat(List.of(Failures.ofPlan(errors.getFirst())), errors.subList(1, errors.size()));
         }
         var wording = saved.cluster().wording();
         var held = new SavedPlanCheck(saved, now);
@@ -90,7 +87,9 @@ final class SavedPlanCheck {
                                 ErrorCode.STALE_PLAN, step.host(), step.id(), why, FailureRemedies.REVIEW, wording)))
                 .findFirst()
                 .or(() -> LossBounds.refusal(saved, now.steps()))
-                .map(why -> Failures.withOutput(why, otherBuild(saved) + why.output()));
+                .map(why -> Failures.withOutput(why, otherBuild(saved) + why.output()))
+                .stream()
+                .toList();
     }
 
     /** A plan lacks its definition, but one with steps has that definition's edits since the last apply. */

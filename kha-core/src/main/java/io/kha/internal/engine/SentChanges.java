@@ -1,7 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
-import io.kha.Outcome;
+import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.transport.OpResult;
 import io.kha.transport.Reply;
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that an apply has sent to change something, whether or not their steps were verified afterwards. */
-public final class SentChanges {
+final class SentChanges {
     private final Set<String> hosts = new TreeSet<>();
     private final Set<List<String>> steps = new HashSet<>();
     private final Map<Host, StepBatch> submitted = new HashMap<>();
@@ -46,29 +46,17 @@ public final class SentChanges {
         List.copyOf(submitted.keySet()).stream().filter(running).forEach(host -> ended(host, null));
     }
 
-    public List<String> hosts() {
+    List<String> hosts() {
         return List.copyOf(hosts);
     }
 
-    public boolean hasStarted(String step, String host) {
+    boolean hasStarted(String step, String host) {
         return steps.contains(List.of(step, host));
     }
 
-    /** Returns the outcome of an apply that has ended early, with the hosts and steps that it has touched. */
-    public Outcome addedTo(Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.Applied _ -> outcome;
-            case Outcome.Failed it ->
-                new Outcome.Failed(it.diagnostics(), it.changes(), it.remaining(), hosts(), started(it));
-            case Outcome.Postponed it ->
-                new Outcome.Postponed(it.reason(), it.changes(), it.remaining(), hosts(), started(it));
-            case Outcome.Cancelled it ->
-                new Outcome.Cancelled(it.code(), it.changes(), it.remaining(), hosts(), started(it));
-        };
-    }
-
-    private List<PlannedStep> started(Outcome.Stopped outcome) {
-        return outcome.remaining().steps().stream()
+    /** The steps of a plan for which a change was sent. */
+    List<PlannedStep> started(Plan plan) {
+        return plan.steps().stream()
                 .filter(step -> hasStarted(step.id(), step.host()))
                 .toList();
     }

@@ -111,7 +111,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     /** Where keys and data come from. */
     private record Origin(Seen master, Host member, BackupSnapshot.Work work) {}
 
-    /** Warns only once the file has its name, so that a listener that fails costs no backup. */
+    /** Warns only once the file has its name. */
     private long made(Consumer<RunEvent> listener, boolean logs, Function<Fleet, Origin> origin)
             throws InterruptedException {
         var warnings = new ArrayList<Event>();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.*;
 import io.kha.Cancellation;
 import io.kha.ErrorCode;
 import io.kha.Event;
+import io.kha.Fix;
 import io.kha.Host;
 import io.kha.InterruptedRunException;
 import io.kha.Kha;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
@@ -206,6 +208,8 @@ class EndedEarlyTest {
                             .getFirst()
                             .actions()
                             .toString());
+            var remedy = outcome.diagnostics().getFirst().remedies().getFirst();
+            assertEquals(Fix.Action.CALL, remedy.actions().getFirst().kind());
             answer.complete("");
             var rest = assertInstanceOf(Outcome.Cancelled.class, outcome).remaining();
             assertEquals(1, kha.apply(rest, _ -> {}, parent).orThrow().changes());
@@ -292,8 +296,38 @@ class EndedEarlyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aListenersExceptionStopsNothing_andTheOutcomeWarnsOfIt(boolean ofKha) {
+        var told = new ArrayList<Event>();
+        var broken = new AtomicBoolean(true);
+        Consumer<Event> listener = event -> {
+            told.add(event);
+            if (broken.get()) {
+                throw new IllegalArgumentException("the display's own");
+            }
+        };
+        Consumer<Event> ofAll = ofKha ? listener : _ -> {};
+        var recipe = Recipe.of(List.of(everywhere(file("/opt/a", "x")), everywhere(file("/opt/b", "x"))));
+        try (var kha = Kha.over(hosts, o -> o.recipe(recipe).listener(it -> ofAll.accept(it.event())))) {
+            var plan = kha.plan(bench.cluster);
+            var applied = kha.apply(plan, ofKha ? _ -> {} : listener).orThrow();
+            assertEquals(plan.changes(), applied.changes());
+            assertEquals(
+                    plan.changes(),
+                    told.stream().filter(Event.Proven.class::isInstance).count());
+            assertEquals(1, applied.diagnostics().size());
+            assertTrue(applied.toString().contains("IllegalArgumentException: the display's own"), applied::toString);
+            assertTrue(applied.toJson().contains("the display's own"), applied::toJson);
+
+            broken.set(false);
+            bench.fleet.host("m1").delete("/opt/a");
+            assertEquals(List.of(), kha.apply(kha.plan(bench.cluster), listener).diagnostics());
+        }
+    }
+
     @Test
-    void aListenerThatThrowsEndsTheRunAndIsToldNothingMore() throws Exception {
+    void aListenersErrorEndsTheRun_andItIsToldNothingMore() throws Exception {
         var told = new ArrayList<Event>();
         Consumer<Event> listener = event -> {
             told.add(event);
@@ -304,11 +338,11 @@ class EndedEarlyTest {
                     throw new IllegalStateException(e);
                 }
             }
-            throw new IllegalArgumentException("the listener's own");
+            throw new StackOverflowError("the listener's own");
         };
         try (var kha = kha(hosts, everywhere(file("/opt/a", "x")), everywhere(file("/opt/b", "x")))) {
             var plan = kha.plan(bench.cluster);
-            assertThrows(IllegalArgumentException.class, () -> kha.apply(plan, listener));
+            assertThrows(StackOverflowError.class, () -> kha.apply(plan, listener));
             assertEquals(1, told.size(), told::toString);
             for (var host : bench.cluster.hosts()) {
                 nobodyHolds(host.name());

@@ -94,7 +94,7 @@ class HeartbeatTest {
         return heard.get().toString();
     }
 
-    /** Neither the lookup nor the preparation of the files knows of the listener, whose exception ends them. */
+    /** Neither the lookup nor the preparation of the files knows of the listener, whose error ends them. */
     private static String waitOfStalled(String where) {
         var cluster = Cluster.builder("prod")
                 .kubernetes("1.36.2")
@@ -126,7 +126,7 @@ class HeartbeatTest {
         Consumer<Event> listener = event -> {
             assertSame(caller, Thread.currentThread());
             if (event instanceof Event.Waiting it) {
-                throw new IllegalStateException(it.toString());
+                throw new Error(it.toString());
             }
         };
         var recipe = Recipe.of(List.of(everywhere(file("/opt/a", "x"))));
@@ -134,7 +134,7 @@ class HeartbeatTest {
             var plan = kha.plan(cluster);
             planned.set(true);
             Supplier<?> call = () -> where.equals("dns") ? kha.plan(cluster, listener) : kha.apply(plan, listener);
-            return assertThrows(IllegalStateException.class, call::get).toString();
+            return assertThrows(Error.class, call::get).toString();
         }
     }
 

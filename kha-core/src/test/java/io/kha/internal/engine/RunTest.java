@@ -124,12 +124,17 @@ class RunTest {
                 kha.plan(bench.cluster),
                 event -> {
                     if (event instanceof Event.Proven) {
-                        handle.join().await();
+                        try {
+                            handle.join().await();
+                        } finally {
+                            released.complete(true);
+                        }
                     }
                 },
                 Cancellation.create()));
         assertEquals(
                 ErrorCode.INVALID_CALL,
-                assertThrows(KhaException.class, handle.join()::await).code());
+                handle.join().await().orThrow().diagnostics().getFirst().code());
+        assertTrue(handle.join().toString().contains("called kha during a run"), handle.join()::toString);
     }
 }
