@@ -2,11 +2,13 @@ package io.kha;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.kha.internal.util.Diagnostics;
 import java.io.Serializable;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The kind of an error or warning. Unlike messages, ids never change. Later versions may add codes, so this is not an enum. Each code has
@@ -175,18 +177,51 @@ public final class ErrorCode implements Serializable {
 
     /** Returns an exception with the code of its cause, or with this code if the cause has none. */
     public KhaException exception(String message, Throwable cause) {
-        return new KhaException(Diagnostics.code(cause, this), message, cause);
+        return new KhaException(unlessIn(cause), message, cause);
     }
 
     /** Returns an exception with this code, whose {@link Diagnostic} has the problem and its remedy apart. */
     public KhaException exception(String what, String remedy) {
-        return new KhaException(List.of(Diagnostics.error(this, "", what, remedy)), "", what + ": " + remedy, null);
+        return new KhaException(List.of(error("", what, remedy)), "", what + ": " + remedy, null);
     }
 
     /** The same with a cause. If that has a code, the exception takes it. */
     public KhaException exception(String what, String remedy, Throwable cause) {
-        var error = Diagnostics.error(Diagnostics.code(cause, this), "", what, remedy);
+        var error = unlessIn(cause).error("", what, remedy);
         return new KhaException(List.of(error), "", what + ": " + remedy, cause);
+    }
+
+    /** Returns an error with this code. The lines of {@code what} are joined into one. */
+    public Diagnostic error(String where, String what, String remedy) {
+        var line = what.strip().lines().map(String::strip).collect(Collectors.joining(" "));
+        return Diagnostic.error(where, line, remedy).withCode(this);
+    }
+
+    /** Returns the code of the likely cause among several problems, or {@link #UNKNOWN} if there are none. */
+    public static ErrorCode likelyCause(List<Diagnostic> problems) {
+        // These are never the consequence of a host that does not answer, and no retry cures them.
+        var lasting = Set.of(
+                HOST_KEY,
+                AUTHENTICATION_FAILED,
+                HOST_REFUSED,
+                PROTOCOL_ERROR,
+                HOST_UNFIT,
+                INVALID_DEFINITION,
+                NOT_ALLOWED,
+                MISSING_DEPENDENCY,
+                OTHER_CLUSTER);
+        // Silent hosts come first in all lists, and a silent API has its cause elsewhere.
+        return problems.stream()
+                .min(Comparator.comparing(Diagnostic::severity)
+                        .thenComparing(it -> !lasting.contains(it.code()))
+                        .thenComparing(it -> it.code().equals(API_UNAVAILABLE)))
+                .map(Diagnostic::code)
+                .orElse(UNKNOWN);
+    }
+
+    /** The code of a cause, or this one if the cause has none. */
+    ErrorCode unlessIn(Throwable cause) {
+        return cause instanceof KhaException e && !e.code().equals(UNKNOWN) ? e.code() : this;
     }
 
     private Object readResolve() {

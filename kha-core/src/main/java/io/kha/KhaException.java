@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,7 +25,7 @@ public class KhaException extends RuntimeException implements JsonDocument {
 
     /** Creates an exception with a message and a cause, whose code it takes if that is a {@code KhaException}. */
     public KhaException(String message, Throwable cause) {
-        this(Diagnostics.code(cause, ErrorCode.UNKNOWN), message, cause);
+        this(ErrorCode.UNKNOWN.unlessIn(cause), message, cause);
     }
 
     /** Creates an exception with a code and a message. */
@@ -57,7 +58,7 @@ public class KhaException extends RuntimeException implements JsonDocument {
 
     /** Creates an exception that lists problems below a summary, such as "no backup was made". */
     public static KhaException listing(String summary, List<Diagnostic> diagnostics) {
-        return new KhaException(diagnostics, summary, listed(summary, Diagnostics.merged(diagnostics)), null);
+        return new KhaException(diagnostics, summary, listed(summary, merged(diagnostics)), null);
     }
 
     /** Creates an exception for one problem. */
@@ -69,6 +70,16 @@ public class KhaException extends RuntimeException implements JsonDocument {
     public static KhaException about(Diagnostic it, String message, @Nullable Throwable cause) {
         var diagnostics = List.of(it);
         return new KhaException(diagnostics, "", message, cause);
+    }
+
+    /** Merges problems that several hosts have alike into one that names them all, for a person to read. */
+    static List<Diagnostic> merged(List<Diagnostic> problems) {
+        return Lists.grouped(problems, it -> List.of(it.severity(), it.what(), it.remedy())).values().stream()
+                .map(alike -> {
+                    var places = alike.stream().map(Diagnostic::where).distinct();
+                    return alike.getFirst().as(alike.getFirst().severity(), places.collect(Collectors.joining(", ")));
+                })
+                .toList();
     }
 
     static String listed(String summary, List<Diagnostic> problems) {

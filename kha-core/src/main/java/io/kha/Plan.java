@@ -400,7 +400,7 @@ public final class Plan implements JsonDocument {
         var others = parts.problems.stream()
                 .filter(it -> errors > 0 || !it.code().equals(ErrorCode.POSTPONED))
                 .toList();
-        var warnings = Diagnostics.merged(others).stream()
+        var warnings = KhaException.merged(others).stream()
                 .filter(it -> it.severity() == Diagnostic.Severity.WARNING)
                 .filter(it -> !ProblemsText.isEffect(it, this))
                 .count();

@@ -139,8 +139,8 @@ public final class Histories {
             var why = u.why() == UnknownRead.Why.UNREACHABLE && u.getCause() != null
                     ? ". " + u.getCause().getMessage()
                     : "";
-            throw ErrorCode.UNREADABLE_STATE.exception(
-                    "the history cannot be read: " + u.getMessage() + ": " + FailureRemedies.of(u) + why, u);
+            throw u.code()
+                    .exception("the history cannot be read: " + u.getMessage() + ": " + FailureRemedies.of(u) + why, u);
         }
     }
 }

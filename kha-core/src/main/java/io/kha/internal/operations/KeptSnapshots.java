@@ -63,7 +63,7 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
                             engine.tell(cluster, listener, new Event.Warned(host.name(), "snapshots", skipped)));
             return all;
         } catch (UnknownRead e) {
-            throw ErrorCode.UNREADABLE_STATE.exception("the kept snapshots cannot be listed: " + e.getMessage(), e);
+            throw e.code().exception("the kept snapshots cannot be listed: " + e.getMessage(), e);
         }
     }
 
