@@ -23,6 +23,11 @@ public final class Retry {
         return it instanceof Decision.Refused refused ? new Decision.Refused(after(refused.why())) : it;
     }
 
+    /** For a diagnostic whose remedy leaves work for a person if the call does not help. */
+    public static Diagnostic first(Diagnostic it) {
+        return Remedy.RETRY.as(it.remedy()).and(Remedies.manual("")).to(it, Wording.JAVA);
+    }
+
     /** For a diagnostic whose remedy asks for nothing but the call. */
     public static Diagnostic now(Diagnostic it) {
         return Remedy.RETRY.as(it.remedy()).to(it, Wording.JAVA);

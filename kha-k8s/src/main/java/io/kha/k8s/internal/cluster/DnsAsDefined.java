@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.StepId;
@@ -51,7 +52,7 @@ final class DnsAsDefined extends ApiCheck {
             return; // dns/pods tells that there is no DNS
         }
         var changes = new DnsChanges(cluster, List.of(), api);
-        changes.obstacles().forEach(problem -> findings.warning("", problem.what(), problem.remedy()));
+        changes.obstacles().forEach(problem -> findings.warning("", problem.what(), Remedies.of(problem)));
         if (changes.obstacles().isEmpty() && !changes.differences().isEmpty()) {
             findings.warning(
                     Kind.DIFFERS,

@@ -52,7 +52,7 @@ final class ManifestsServe extends ApiCheck {
                         Kind.DIFFERS,
                         "",
                         name + " cannot be checked: " + refused.why().what(),
-                        refused.why().remedy());
+                        Remedies.of(refused.why()));
             } else {
                 find(name, addon.waits(), objects.of(addon.name()), api, fleet, findings);
             }
