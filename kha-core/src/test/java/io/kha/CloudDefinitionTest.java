@@ -24,7 +24,7 @@ class CloudDefinitionTest {
 
     private static void refused(Consumer<Cluster.Builder> change, String... words) {
         var errors = assertThrows(InvalidClusterException.class, () -> PLAIN.with(change)).problems().stream()
-                .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
+                .filter(Diagnostic::isError)
                 .toList();
         assertEquals(words.length, errors.size(), errors::toString);
         List.of(words).forEach(word -> assertTrue(errors.toString().contains(word), errors::toString));

@@ -31,7 +31,7 @@ class HardeningSettingsTest {
 
     private static List<String> refused(Consumer<Cluster.Builder> more) {
         return assertThrows(InvalidClusterException.class, () -> hardened(more)).problems().stream()
-                .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
+                .filter(Diagnostic::isError)
                 .map(Diagnostic::where)
                 .toList();
     }

@@ -21,7 +21,7 @@ class NodeProxyDefinitionTest {
                                         .programs(Programs.present())))
                 .problems()
                 .stream()
-                .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
+                .filter(Diagnostic::isError)
                 .map(Diagnostic::what)
                 .toList();
     }

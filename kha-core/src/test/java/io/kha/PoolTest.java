@@ -34,7 +34,7 @@ class PoolTest {
 
     private static List<String> refused(Consumer<Cluster.Builder> change) {
         return assertThrows(InvalidClusterException.class, () -> PLAIN.with(change)).problems().stream()
-                .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
+                .filter(Diagnostic::isError)
                 .map(Diagnostic::where)
                 .toList();
     }

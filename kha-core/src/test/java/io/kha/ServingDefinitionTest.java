@@ -30,7 +30,7 @@ class ServingDefinitionTest {
 
     private static List<String> refused(Consumer<Cluster.Builder> change) {
         return assertThrows(InvalidClusterException.class, () -> SIGNED.with(change)).problems().stream()
-                .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
+                .filter(Diagnostic::isError)
                 .map(Diagnostic::where)
                 .toList();
     }

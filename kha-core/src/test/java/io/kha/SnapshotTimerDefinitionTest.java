@@ -27,7 +27,7 @@ class SnapshotTimerDefinitionTest {
 
     private static List<String> refused(Cluster.Builder builder) {
         return assertThrows(InvalidClusterException.class, builder::build).problems().stream()
-                .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
+                .filter(Diagnostic::isError)
                 .map(Diagnostic::where)
                 .toList();
     }

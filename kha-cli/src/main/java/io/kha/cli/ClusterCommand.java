@@ -194,7 +194,7 @@ abstract class ClusterCommand extends HostsCommand {
         if (json() || !terminal().hasOneReader()) {
             terminal()
                     .warn(plan.diagnostics().stream()
-                            .filter(it -> it.severity() == Diagnostic.Severity.ERROR)
+                            .filter(Diagnostic::isError)
                             .toList());
         }
     }

@@ -1,7 +1,6 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
-import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.Plan;
@@ -95,7 +94,6 @@ final class PlanCommand extends ClusterCommand {
     /** Then the plan of a stage would be refused too, after further waits for that host. */
     private static boolean missesHost(Plan plan) {
         return plan.diagnostics().stream()
-                .anyMatch(it ->
-                        it.severity() == Diagnostic.Severity.ERROR && it.code().equals(ErrorCode.HOST_UNREACHABLE));
+                .anyMatch(it -> it.isError() && it.code().equals(ErrorCode.HOST_UNREACHABLE));
     }
 }

@@ -81,9 +81,7 @@ final class Validate extends Subcommand {
             reader = reader.file(file);
         }
         var found = reader.validate();
-        var errors = found.stream()
-                .filter(it -> it.severity() == Diagnostic.Severity.ERROR)
-                .toList();
+        var errors = found.stream().filter(Diagnostic::isError).toList();
         if (!errors.isEmpty()) {
             throw KhaException.listing("the definition is not valid", errors);
         }

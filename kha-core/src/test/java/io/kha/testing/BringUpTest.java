@@ -26,9 +26,7 @@ class BringUpTest {
             var plan = kha.plan(lab.cluster);
             assertEquals(
                     List.of(),
-                    plan.problems().stream()
-                            .filter(p -> p.severity() == Diagnostic.Severity.ERROR)
-                            .toList());
+                    plan.problems().stream().filter(Diagnostic::isError).toList());
             assertEquals(List.of(), lab.fleet.log(), "a plan changes nothing");
             kha.apply(plan).orThrow();
 

@@ -74,9 +74,7 @@ class CrashTest {
             var plan = kha.plan(lab.cluster);
             assertEquals(
                     List.of(),
-                    plan.problems().stream()
-                            .filter(p -> p.severity() == Diagnostic.Severity.ERROR)
-                            .toList());
+                    plan.problems().stream().filter(Diagnostic::isError).toList());
             var outcome = kha.apply(plan);
             assertInstanceOf(Outcome.Applied.class, outcome, () -> said(outcome));
         }

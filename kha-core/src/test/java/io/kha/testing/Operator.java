@@ -92,9 +92,7 @@ final class Operator {
     }
 
     private static List<Diagnostic> errors(List<Diagnostic> problems) {
-        return problems.stream()
-                .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
-                .toList();
+        return problems.stream().filter(Diagnostic::isError).toList();
     }
 
     private static Optional<Diagnostic> saying(List<Diagnostic> problems, String remedy) {

@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Absent;
 import io.kha.Cluster;
 import io.kha.Cni;
-import io.kha.Diagnostic;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.KhaException;
@@ -174,9 +173,7 @@ class ScenariosTest {
         try (var kha = lab.kha()) {
             var problems = kha.plan(lab.cluster).problems();
             assertTrue(
-                    problems.stream()
-                            .anyMatch(p -> p.severity() == Diagnostic.Severity.ERROR
-                                    && p.toString().contains("ip-10-0-0-3")),
+                    problems.stream().anyMatch(p -> p.isError() && p.toString().contains("ip-10-0-0-3")),
                     problems::toString);
             var plan = kha.plan(lab.cluster, Absent.hosts("ip-10-0-0-3"));
             kha.apply(plan, _ -> {}, io.kha.Cancellation.create(), Absent.hosts("ip-10-0-0-3"))
@@ -427,7 +424,7 @@ class ScenariosTest {
         var problems = lab.plan().problems();
         assertTrue(
                 problems.stream()
-                        .anyMatch(p -> p.severity() == Diagnostic.Severity.ERROR
+                        .anyMatch(p -> p.isError()
                                 && p.where().contains("ip-10-0-0-2")
                                 && p.what().contains(path)
                                 && p.what().contains("1 MiB")),

@@ -322,9 +322,7 @@ final class Trial {
     private void inPeace(Map<String, String> wanted) {
         try (var kha = kha()) {
             var plan = kha.plan(lab.cluster);
-            var errors = plan.problems().stream()
-                    .filter(p -> p.severity() == Diagnostic.Severity.ERROR)
-                    .toList();
+            var errors = plan.problems().stream().filter(Diagnostic::isError).toList();
             if (!errors.isEmpty()) {
                 invariants.broken("converges: the next plan has problems: " + errors);
                 return;

@@ -40,9 +40,7 @@ final class LoginFiles {
                 }
             }
         }
-        var errors = files.problems.stream()
-                .filter(it -> it.severity() == Diagnostic.Severity.ERROR)
-                .toList();
+        var errors = files.problems.stream().filter(Diagnostic::isError).toList();
         if (!errors.isEmpty()) {
             throw new InvalidClusterException(cluster.name(), errors);
         }

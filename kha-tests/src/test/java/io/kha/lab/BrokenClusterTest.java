@@ -117,9 +117,7 @@ class BrokenClusterTest extends OnTheLab {
     }
 
     private static Predicate<Diagnostic> in(String check, String what) {
-        return f -> f.severity() == Diagnostic.Severity.ERROR
-                && f.check().equals(check)
-                && f.what().contains(what);
+        return f -> f.isError() && f.check().equals(check) && f.what().contains(what);
     }
 
     private static Predicate<Diagnostic> error(String check, String host, String what) {

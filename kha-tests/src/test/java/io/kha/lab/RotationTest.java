@@ -133,7 +133,7 @@ class RotationTest extends OnTheLab {
                 "no errors after " + stage,
                 Duration.ofMinutes(3),
                 () -> kha.verify(defined).findings().stream()
-                        .filter(finding -> finding.severity() == Diagnostic.Severity.ERROR)
+                        .filter(Diagnostic::isError)
                         .map(Object::toString)
                         .collect(Collectors.joining()));
         var ordinary = kha.plan(defined);

@@ -185,9 +185,7 @@ class AdoptionSeedsTest {
         var again = kha.plan(site.definition);
         assertTrue(again.isUpToDate(), again::diff);
         var report = kha.verify(site.definition);
-        assertTrue(
-                report.diagnostics().stream().noneMatch(it -> it.severity() == Diagnostic.Severity.ERROR),
-                report::toString);
+        assertTrue(report.diagnostics().stream().noneMatch(Diagnostic::isError), report::toString);
         CrossingTruth.requireAsDefined(site);
     }
 }

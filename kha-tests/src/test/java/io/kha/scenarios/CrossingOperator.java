@@ -174,7 +174,7 @@ final class CrossingOperator {
                     .filter(this::isPossible)
                     .flatMap(List::stream)
                     .anyMatch(it -> it.command().isPresent() || it.endsRepair());
-            if (unfinished || problem.severity() == Diagnostic.Severity.ERROR) {
+            if (unfinished || problem.isError()) {
                 open.add(problem);
             }
         }

@@ -77,8 +77,7 @@ class NodeProxyTest {
     private static void refused(Plan plan, String words) {
         assertTrue(
                 plan.problems().stream()
-                        .anyMatch(problem -> problem.severity() == Diagnostic.Severity.ERROR
-                                && problem.what().contains(words)),
+                        .anyMatch(problem -> problem.isError() && problem.what().contains(words)),
                 plan::toString);
     }
 

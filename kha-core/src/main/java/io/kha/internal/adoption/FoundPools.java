@@ -79,7 +79,7 @@ public final class FoundPools {
             return plain.with(c -> c.pools(pools).mastersRunPods(open));
         } catch (InvalidClusterException e) {
             e.problems().stream()
-                    .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
+                    .filter(Diagnostic::isError)
                     .forEach(problem -> warn.accept(Diagnostic.warning(
                                     "pools",
                                     "the nodes' labels and taints are not in the definition",

@@ -59,8 +59,7 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
                 .forEach(name -> groups.put(
                         name,
                         read.members(List.of(name)).stream().map(hosts::get).toList()));
-        if (hosts.isEmpty()
-                && problems.stream().noneMatch(problem -> problem.severity() == Diagnostic.Severity.ERROR)) {
+        if (hosts.isEmpty() && problems.stream().noneMatch(Diagnostic::isError)) {
             problems.add(Diagnostic.error(where, "the inventory has no host", "name the file that lists the hosts")
                     .withCode(ErrorCode.INVALID_DEFINITION));
         }

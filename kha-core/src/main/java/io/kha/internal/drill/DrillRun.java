@@ -91,7 +91,7 @@ public final class DrillRun {
     }
 
     private static Stream<Diagnostic> errors(Report report) {
-        return report.findings().stream().filter(finding -> finding.severity() == Diagnostic.Severity.ERROR);
+        return report.findings().stream().filter(Diagnostic::isError);
     }
 
     public DrillReport run() throws InterruptedException {

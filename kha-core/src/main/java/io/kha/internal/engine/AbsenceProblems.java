@@ -100,7 +100,7 @@ final class AbsenceProblems {
                 .anyMatch(fix -> has(fix, Remedy.RESTORE));
         // Before the first master is complete, there is no cluster to leave.
         boolean unbuilt = all.stream()
-                .filter(it -> it.code().equals(ErrorCode.NODE_PROBLEM) && it.severity() == Diagnostic.Severity.ERROR)
+                .filter(it -> it.code().equals(ErrorCode.NODE_PROBLEM) && it.isError())
                 .flatMap(it -> it.remedies().stream())
                 .anyMatch(fix -> fix.actions().stream().allMatch(Remedy.FORGET::is));
         return lost || unbuilt
@@ -127,8 +127,7 @@ final class AbsenceProblems {
     private List<Diagnostic> advised(List<Diagnostic> problems) {
         boolean offered =
                 job.workerAdvice().filter(advice -> !advice.alsoSilent()).isPresent();
-        boolean inVain =
-                problems.stream().anyMatch(it -> it.severity() == Diagnostic.Severity.ERROR && !errors.containsKey(it));
+        boolean inVain = problems.stream().anyMatch(it -> it.isError() && !errors.containsKey(it));
         return offered && inVain ? problems.stream().map(this::withoutOffer).toList() : problems;
     }
 

@@ -181,7 +181,7 @@ final class Facts {
     /** Treats a host that answers like one that does not. It is neither asked nor locked again. */
     void leaveOut(Host host, Diagnostic warning) {
         // Only a host of another cluster is left out with an error.
-        var code = warning.severity() == Diagnostic.Severity.ERROR ? ErrorCode.OTHER_CLUSTER : ErrorCode.HOST_LEFT_OUT;
+        var code = warning.isError() ? ErrorCode.OTHER_CLUSTER : ErrorCode.HOST_LEFT_OUT;
         silent(host, code, warning.what());
         of(host).leftOut = Diagnostics.coded(code, warning);
         masters.leaveOut(host);

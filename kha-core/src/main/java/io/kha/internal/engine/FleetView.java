@@ -101,7 +101,7 @@ final class FleetView implements PlannedFleet, FleetCache {
 
     @Override
     public Optional<Diagnostic> foreign(Host host) {
-        return Optional.ofNullable(facts.leftOut(host)).filter(why -> why.severity() == Diagnostic.Severity.ERROR);
+        return Optional.ofNullable(facts.leftOut(host)).filter(Diagnostic::isError);
     }
 
     @Override

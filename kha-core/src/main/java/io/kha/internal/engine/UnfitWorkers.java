@@ -127,7 +127,7 @@ final class UnfitWorkers {
         var way = Remedies.of(
                 "or leave the worker out for now: ", advice.call().of(names).on(workers));
         return problems.stream()
-                .map(problem -> problem.severity() != Diagnostic.Severity.ERROR
+                .map(problem -> !problem.isError()
                         ? problem
                         : helps && !offersRepair(problem)
                                 ? Remedies.of(problem).or(way).to(problem, cluster.wording())
@@ -151,7 +151,7 @@ final class UnfitWorkers {
     }
 
     private static Stream<Diagnostic> errors(Collection<Diagnostic> problems) {
-        return problems.stream().filter(problem -> problem.severity() == Diagnostic.Severity.ERROR);
+        return problems.stream().filter(Diagnostic::isError);
     }
 
     /** The hosts that an error is about: the one that it names, else those on which it arose. */

@@ -1,7 +1,6 @@
 package io.kha.internal.model;
 
 import io.kha.ClusterStatus;
-import io.kha.Diagnostic;
 import io.kha.EtcdMemberStatus;
 import io.kha.Health;
 import io.kha.HostStatus;
@@ -24,7 +23,7 @@ public final class Verdict {
         boolean faults = findings.stream()
                 .filter(finding -> !finding.is(Finding.Kind.DIFFERS))
                 .map(Finding::diagnostic)
-                .anyMatch(found -> found.severity() == Diagnostic.Severity.ERROR && !excused.contains(found.host()));
+                .anyMatch(found -> found.isError() && !excused.contains(found.host()));
         boolean differences = findings.stream().anyMatch(finding -> finding.is(Finding.Kind.DIFFERS));
         return with(status.health(), faults, differences);
     }

@@ -52,7 +52,7 @@ public final class Verification {
             return finding;
         }
         return all.stream()
-                .filter(it -> it.diagnostic().severity() == Diagnostic.Severity.ERROR && !advisesApply(it))
+                .filter(it -> it.diagnostic().isError() && !advisesApply(it))
                 .filter(it -> blocks(it, finding))
                 .min(Comparator.comparing(Finding::rank))
                 .map(it -> Remedies.of(

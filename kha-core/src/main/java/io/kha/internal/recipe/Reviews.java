@@ -128,7 +128,7 @@ public final class Reviews {
             if (!yields || !errors) {
                 review.problems().apply(plan).forEach(it -> problems.add(Diagnostics.coded(review.code(), it)));
             }
-            errors |= !yields && problems.stream().anyMatch(problem -> problem.severity() == Diagnostic.Severity.ERROR);
+            errors |= !yields && problems.stream().anyMatch(Diagnostic::isError);
         }
         return problems;
     }

@@ -285,7 +285,7 @@ class InjectionTest {
     private static boolean named(Place place, InvalidClusterException e) {
         var setting = place.method().getName().toLowerCase(Locale.ROOT);
         return e.problems().stream()
-                .filter(p -> p.severity() == Diagnostic.Severity.ERROR)
+                .filter(Diagnostic::isError)
                 .map(p -> p.where().toLowerCase(Locale.ROOT))
                 .anyMatch(where -> where.contains(setting)
                         || !place.part().name().isEmpty()

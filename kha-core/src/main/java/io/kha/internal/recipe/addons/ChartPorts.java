@@ -34,7 +34,7 @@ public final class ChartPorts {
         var objects = Revision.last(Revision.of(chart, fleet)).stream().flatMap(Revision::documents);
         boolean ready = ChartReady.lacking(chart, fleet).isEmpty();
         return TakenPorts.of("add-on " + chart.name(), objects, ready, fleet.cluster()).stream()
-                .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR);
+                .filter(Diagnostic::isError);
     }
 
     static Optional<Decision> refusal(Chart chart, Fleet fleet) {

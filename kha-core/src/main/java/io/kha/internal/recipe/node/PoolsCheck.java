@@ -76,7 +76,7 @@ public final class PoolsCheck extends NamedCheck implements ClassifyingCheck, Ne
             }
         }
         asked(fleet).forEach(host -> fields(host, fleet, findings));
-        return Finding.differences(findings, it -> it.severity() == Diagnostic.Severity.ERROR);
+        return Finding.differences(findings, Diagnostic::isError);
     }
 
     private void fields(Host host, Fleet fleet, List<Diagnostic> findings) {

@@ -28,8 +28,7 @@ public final class ContainerdCheck extends NamedCheck implements ClassifyingChec
                 .map(fleet::seen)
                 .filter(seen -> seen.get(Roles.KUBELET).exists() && ContainerdNeed.isFromKha(seen, cluster))
                 .flatMap(seen -> finding(seen, fleet).stream())
-                .map(found -> new Finding(found)
-                        .root(found.severity() == Diagnostic.Severity.ERROR ? Rank.SETTING : Rank.NONE))
+                .map(found -> new Finding(found).root(found.isError() ? Rank.SETTING : Rank.NONE))
                 .toList();
     }
 

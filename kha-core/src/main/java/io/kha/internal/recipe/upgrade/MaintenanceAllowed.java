@@ -100,7 +100,7 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                         .map(StepId::id)
                         .anyMatch(planned::contains)) {
             problems.stream()
-                    .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
+                    .filter(Diagnostic::isError)
                     .findFirst()
                     .ifPresent(error -> steps.forEach(drain ->
                             plan.postpone(drain.id(), error.where() + ": " + error.what(), Remedies.of(error))));

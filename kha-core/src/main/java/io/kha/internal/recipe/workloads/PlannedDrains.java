@@ -111,7 +111,7 @@ public record PlannedDrains(
 
     private static List<Diagnostic> laterRefusals(Map<String, Diagnostic> byBudget) {
         return byBudget.values().stream()
-                .filter(it -> it.severity() == Diagnostic.Severity.ERROR)
+                .filter(Diagnostic::isError)
                 .map(it -> Diagnostic.warning(
                         it.where(), "when a later plan upgrades the workers, " + it.what(), it.remedy()))
                 .toList();

@@ -26,10 +26,7 @@ class ForecastTest {
 
     private static void says(List<Diagnostic> forecast, boolean refused, String words) {
         assertTrue(words == null ? forecast.isEmpty() : forecast.toString().contains(words), forecast::toString);
-        assertEquals(
-                refused,
-                forecast.stream().anyMatch(it -> it.severity() == Diagnostic.Severity.ERROR),
-                forecast::toString);
+        assertEquals(refused, forecast.stream().anyMatch(Diagnostic::isError), forecast::toString);
     }
 
     private ObjectNode twoWithABudget(String cpu, String spec) {
