@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +50,7 @@ public class KhaException extends RuntimeException implements JsonDocument {
 
     KhaException(List<Diagnostic> diagnostics, @Nullable String summary, String message, @Nullable Throwable cause) {
         super(message, cause);
-        this.code = Diagnostics.code(diagnostics);
+        this.code = ErrorCode.likelyCause(diagnostics);
         this.summary = summary;
         this.diagnostics = diagnostics.isEmpty() ? null : List.copyOf(diagnostics);
     }
@@ -103,8 +102,6 @@ public class KhaException extends RuntimeException implements JsonDocument {
 
     /** Each problem behind this exception; at least one. */
     public List<Diagnostic> diagnostics() {
-        return diagnostics != null
-                ? diagnostics
-                : List.of(Diagnostics.error(code(), "", String.valueOf(getMessage()), ""));
+        return diagnostics != null ? diagnostics : List.of(code().error("", String.valueOf(getMessage()), ""));
     }
 }

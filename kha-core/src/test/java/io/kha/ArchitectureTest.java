@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,50 @@ class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.kha");
+
+    /** Documented calls of these start internal code that takes their own types, so their references may lead back to them. */
+    private static final Set<String> FACADES = Set.of(
+            "io.kha.Cluster$Builder",
+            "io.kha.JsonDocument",
+            "io.kha.testing.SimulatedFleet",
+            "io.kha.testing.SimulatedHost");
+
+    private static final ClassGraph GRAPH = new ClassGraph(Path.of("target/classes"), FACADES);
+
+    @Test
+    void noCycleSpansTwoPackages() {
+        assertEquals(
+                List.of(), GRAPH.cyclesAcrossPackages(), "move a method to its caller, or pass it only what it needs");
+    }
+
+    @Test
+    void aCycleIsShownWithItsClasses() {
+        var cycles = new ClassGraph(Path.of("target/classes"), Set.of()).cyclesAcrossPackages();
+        assertTrue(
+                cycles.contains("io.kha.JsonDocument -> io.kha.internal.document.ResultJson -> io.kha.JsonDocument"),
+                cycles::toString);
+    }
+
+    @Test
+    void valuesDoNotRenderDownloadOrReachTheRecipe() {
+        assertEquals(List.of(), pathsOfValues(GRAPH, "download|recipe|engine|operations"));
+        // Reading and saving a plan checks and digests the definition, for which the renderers name paths and flags.
+        assertEquals(List.of(), pathsOfValues(GRAPH.without("io.kha.Plan"), "render"));
+    }
+
+    /** How settings, results and the types of steps reach these internal packages. A bundle is an open file, and no value. */
+    private static List<String> pathsOfValues(ClassGraph graph, String packages) {
+        var goal =
+                Pattern.compile("io\\.kha\\.internal\\.(" + packages + ")\\..*").asMatchPredicate();
+        return CLASSES.stream()
+                .filter(type -> type.isTopLevelClass() && EXPORTED.contains(type.getPackageName()))
+                .filter(type -> type.isAssignableTo(Setting.class)
+                        || (type.isAssignableTo(JsonDocument.class) && !type.isEquivalentTo(Bundle.class))
+                        || type.getPackageName().equals("io.kha.step"))
+                .flatMap(type -> graph.shortestPath(type.getName(), goal).stream())
+                .sorted()
+                .toList();
+    }
 
     @Test
     void signaturesNameOnlyTheJdkAndWhatIsExported() {

@@ -52,7 +52,7 @@ class ChaptersTest {
             "");
 
     private static final List<String> BELOW_THE_RECIPE = words(
-            "util remedy nodes step objects handover pki userfiles model releases render checks definition ansible logs shell download inventory adoption document progress engine");
+            "util pki remedy nodes step objects handover userfiles model releases render checks definition ansible logs shell download inventory adoption document progress engine");
     private static final List<String> ABOVE_THE_RECIPE = words("bundle operations drill");
     private static final List<String> SIMULATION =
             words("base faults host objects etcd kubernetes kubeadm scripts transport folder");
