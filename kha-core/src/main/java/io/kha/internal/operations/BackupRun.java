@@ -37,6 +37,7 @@ import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.NewFile;
@@ -205,7 +206,8 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         try {
             return NewFile.write(file, "backup", work);
         } catch (IOException | UnknownRead e) {
-            throw ErrorCode.BACKUP_PROBLEM.exception("no backup was made in " + file + ": " + e.getMessage(), e);
+            throw Diagnostics.code(e, ErrorCode.BACKUP_PROBLEM)
+                    .exception("no backup was made in " + file + ": " + e.getMessage(), e);
         }
     }
 
@@ -221,8 +223,8 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             }
             return bytes;
         } catch (IOException | UnknownRead e) {
-            throw ErrorCode.BACKUP_PROBLEM.exception(
-                    "no complete backup was written to the stream: " + e.getMessage(), e);
+            throw Diagnostics.code(e, ErrorCode.BACKUP_PROBLEM)
+                    .exception("no complete backup was written to the stream: " + e.getMessage(), e);
         }
     }
 
