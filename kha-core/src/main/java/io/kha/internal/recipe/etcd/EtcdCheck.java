@@ -131,7 +131,7 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
                             "make a backup and restore it, which gives all members a new raft state")));
             if (RaftSnapshot.isUnreadable(member, status, seen)) {
                 findings.add(
-                        Retry.now(
+                        Retry.first(
                                 warning(
                                         host.name(),
                                         "the newest raft snapshot in " + member.data()
@@ -156,7 +156,7 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
                 }
             }
             if (status.leader().isEmpty()) {
-                findings.add(Retry.now(error(
+                findings.add(Retry.first(error(
                         host.name(),
                         "the etcd member reports no leader",
                         "verify again; if the error stays, read the member's log on the host")));
@@ -169,7 +169,7 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
             unhealthy.forEach((host, cause) -> findings.add(unhealthy(host, cause, fleet)));
         }
         if (leaders.size() > 1) {
-            findings.add(Retry.now(error(
+            findings.add(Retry.first(error(
                     "",
                     "the etcd members do not agree on a leader: " + leaders,
                     "verify again; if the error stays, check the network between the members")));
