@@ -32,16 +32,17 @@ final class ChoiceCodec<T> implements Codec<T> {
 
     private final List<Kind<T, ?>> kinds;
     private final Map<String, T> words;
-    private final Function<String, Optional<String>> correction;
+    private final Function<String, Optional<Correction>> correction;
 
-    private ChoiceCodec(List<Kind<T, ?>> kinds, Map<String, T> words, Function<String, Optional<String>> correction) {
+    private ChoiceCodec(
+            List<Kind<T, ?>> kinds, Map<String, T> words, Function<String, Optional<Correction>> correction) {
         this.kinds = kinds;
         this.words = words;
         this.correction = correction;
     }
 
     /** Returns a choice without kinds. The function returns the mapping that a single value stands for, if that is clear. */
-    static <T> ChoiceCodec<T> correcting(Function<String, Optional<String>> correction) {
+    static <T> ChoiceCodec<T> correcting(Function<String, Optional<Correction>> correction) {
         return new ChoiceCodec<>(List.of(), Map.of(), correction);
     }
 
@@ -101,7 +102,7 @@ final class ChoiceCodec<T> implements Codec<T> {
                         .orElse(Meant.text(value))
                 : Meant.text(value);
         var word = Spelling.nearest(text, words.keySet());
-        var meant = word.or(() -> named(text)).or(() -> correction.apply(text));
+        var meant = word.or(() -> named(text)).map(Correction::of).or(() -> correction.apply(text));
         context.error(
                 value,
                 value instanceof Value.Scalar && word.isPresent()

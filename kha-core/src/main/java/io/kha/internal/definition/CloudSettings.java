@@ -28,7 +28,7 @@ final class CloudSettings {
                     CloudSettings::withIds);
 
     static final ChoiceCodec<CloudProvider> CLOUD_PROVIDER = ChoiceCodec.<CloudProvider>correcting(
-                    _ -> Optional.of("external"))
+                    _ -> Optional.of(Correction.of("external")))
             .or(
                     Section.by(
                             CloudProvider.external(),

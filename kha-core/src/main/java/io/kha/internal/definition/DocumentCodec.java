@@ -28,14 +28,15 @@ final class DocumentCodec implements Codec<String> {
         if (value instanceof Value.Fields source && source.fields().size() == 1) {
             return ELSEWHERE.read(value, example, context);
         }
-        var file = Meant.text(value).matches("\\S*[./]\\S+") ? Meant.text(value) : "PATH";
+        var file = Meant.text(value).matches("\\S*[./]\\S+")
+                ? Correction.of("{file: " + Meant.text(value) + "}")
+                : Correction.ANY_FILE;
         context.error(
                 value,
                 "the value is neither a file reference nor a multi-line YAML document",
                 Meant.declines(value)
                         ? Meant.REMOVE
-                        : Meant.write(value, example, "{file: " + file + "}")
-                                .and(", or `|` and the document in the lines below"));
+                        : Meant.write(value, example, file).and(", or `|` and the document in the lines below"));
         return Optional.empty();
     }
 

@@ -131,9 +131,9 @@ final class EndpointSettings {
     }
 
     /** An address may be either kind; a name can only be a load balancer's. */
-    private static Optional<String> meant(String text) {
+    private static Optional<Correction> meant(String text) {
         if (Ip.interfaceAddress(text).isPresent()) {
-            return Optional.of("{vip: " + text + "}");
+            return Optional.of(Correction.of("{vip: " + text + "}"));
         }
         var url = HOST_AND_PORT.matcher(text);
         boolean parts = url.matches();
@@ -141,7 +141,8 @@ final class EndpointSettings {
         var port = parts && url.group(2) != null ? ", port: " + url.group(2) : "";
         var existing = "{existing: " + host + (port.isEmpty() ? ", port: ..." : port) + "}";
         return Ip.address(host).isPresent()
-                ? Optional.of("{vip: " + host + port + "} for a free address, or " + existing + " for a load balancer")
-                : Optional.of(existing).filter(_ -> parts);
+                ? Optional.of(Correction.choice(
+                        "{vip: " + host + port + "} for a free address, or " + existing + " for a load balancer"))
+                : Optional.of(Correction.of(existing)).filter(_ -> parts);
     }
 }

@@ -52,7 +52,7 @@ final class FileSettings {
 
     /** Files by their names or paths. */
     static final Codec<Map<String, ConfigFile>> FILES = new MapCodec<>(
-            ChoiceCodec.<ConfigFile>correcting(_ -> Optional.of("{file: PATH}"))
+            ChoiceCodec.<ConfigFile>correcting(_ -> Optional.of(Correction.ANY_FILE))
                     .or(withMode(OF_TEXT), file -> Optional.of(file).filter(FileSettings::isInline))
                     .or(withMode(OF_FILE), file -> Optional.of(file).filter(FileSettings::isCopy))
                     .or(withMode(OF_SECRET), Optional::of),

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,10 +22,16 @@ final class ForeignKeys {
     private static final int LONGEST_PATH = 200;
     private static final String SECTIONS = "sections";
     private static final Pattern TARGET = Pattern.compile("<([^>]+)>");
-    private static final Advice NONE = new Advice("remove the key: kha knows no equivalent");
+    private static final String REMOVES = "[remove] ";
+    private static final Advice NONE = new Advice("remove the key: kha knows no equivalent", true);
 
-    /** A remedy in which kha's keys are marked by angle brackets. */
-    record Advice(String marked) {
+    /**
+     * A remedy for a key.
+     *
+     * @param marked its words, in which kha's keys are marked by angle brackets
+     * @param removes whether removing the key is all that is to be done
+     */
+    record Advice(String marked, boolean removes) {
         List<String> targets() {
             return TARGET.matcher(marked).results().map(it -> it.group(1)).toList();
         }
@@ -35,16 +40,18 @@ final class ForeignKeys {
         Remedies remedy(List<Value> keys) {
             var path = keys.getFirst().where();
             var name = path.substring(path.lastIndexOf('.') + 1);
-            var same = Pattern.compile("use <(?:([\\w.]+)\\.)?" + Pattern.quote(name) + ">[^<]*")
-                    .matcher(marked);
-            if (keys.size() == 1 && same.matches()) {
-                return KeyEdits.move(Shown.plain(path), Objects.requireNonNullElse(same.group(1), ""))
+            var target = targets().size() == 1 ? targets().getFirst() : "";
+            int dot = target.lastIndexOf('.');
+            if (!removes
+                    && keys.size() == 1
+                    && !target.isEmpty()
+                    && target.substring(dot + 1).equals(name)
+                    && !target.contains("[]")) {
+                return KeyEdits.move(Shown.plain(path), target.substring(0, Math.max(0, dot)))
                         .as(text());
             }
             var removals = keys.stream().map(it -> KeyEdits.remove("", Shown.plain(it.where())));
-            return Remedies.of(removals.toArray())
-                    .when(marked.matches("remove the key([:.].*)?"))
-                    .as(text());
+            return Remedies.of(removals.toArray()).when(removes).as(text());
         }
 
         String text() {
@@ -169,7 +176,7 @@ final class ForeignKeys {
                 .filter(key -> ("." + path).endsWith("." + key))
                 .reduce((one, other) -> one.length() > other.length() ? one : other)
                 .map(key -> new Advice(
-                        ("use <" + key + "> in the definition").replace("<masters.", "the host's <masters[].")));
+                        ("use <" + key + "> in the definition").replace("<masters.", "the host's <masters[]."), false));
     }
 
     private static boolean isSection(Value value) {
@@ -204,7 +211,7 @@ final class ForeignKeys {
                 var keys = normalized(line.strip()).replace(".", "\\.").replace("*", "[^./=]*");
                 rows.add(new Row(advice, Pattern.compile(keys.replace(' ', '|'))));
             } else {
-                advice = new Advice(line);
+                advice = new Advice(line.replace(REMOVES, ""), line.startsWith(REMOVES));
             }
         }
         return List.copyOf(rows);

@@ -48,17 +48,20 @@ final class Meant {
     }
 
     /**
-     * Tells to write something in place of a value. That is an edit, unless it is a sentence with choices or a path to fill in.
+     * Tells to write something in place of a value. The edit has the value only if that is exact.
      *
      * @param example has the key, which is left out where the value is an item of a list or stands for a whole mapping
      */
-    static Remedies write(Value value, String example, String instead) {
+    static Remedies write(Value value, String example, Correction correction) {
+        var instead = correction.text();
         var key = example.substring(0, Math.max(0, example.indexOf(": ")));
         var words = "write " + (!key.isEmpty() && value.where().endsWith(key) ? key + ": " : "") + instead;
-        boolean exact = !instead.contains(" for ")
-                && !instead.endsWith(" PATH}")
-                && YamlTrees.ifReadable(instead).size() == 1;
+        boolean exact = correction.exact() && YamlTrees.ifReadable(instead).size() == 1;
         return KeyEdits.setYaml(KeyEdits.HERE, exact ? instead : "...").as(words);
+    }
+
+    static Remedies write(Value value, String example, String yaml) {
+        return write(value, example, Correction.of(yaml));
     }
 
     /** For a text that may be the path of a file with the wanted content. */
@@ -86,10 +89,10 @@ final class Meant {
     }
 
     /** Returns {@code 90m} as {@code 1h30m} for {@code 1.5 hours}, and every choice for a number without a unit. */
-    static Optional<String> time(String text) {
+    static Optional<Correction> time(String text) {
         if (text.matches("[1-9][0-9]*")) {
-            return Optional.of(
-                    "%1$ss for seconds, %1$sm for minutes, %1$sh for hours or %1$sd for days".formatted(text));
+            return Optional.of(Correction.choice(
+                    "%1$ss for seconds, %1$sm for minutes, %1$sh for hours or %1$sd for days".formatted(text)));
         }
         var sum = Duration.ZERO;
         var amount = AMOUNT.matcher(text);
@@ -106,6 +109,6 @@ final class Meant {
             long hundredths = new BigDecimal(amount.group(1)).movePointRight(2).longValueExact();
             sum = sum.plus(unit.get().getValue().multipliedBy(hundredths).dividedBy(100));
         }
-        return sum.isZero() ? Optional.empty() : Optional.of(Shown.time(sum));
+        return sum.isZero() ? Optional.empty() : Optional.of(Correction.of(Shown.time(sum)));
     }
 }

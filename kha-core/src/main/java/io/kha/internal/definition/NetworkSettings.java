@@ -62,7 +62,8 @@ final class NetworkSettings {
                             Cni::addons,
                             (_, addons) -> Cni.install("", addons.toArray(Addon[]::new))));
 
-    static final ChoiceCodec<Cni> NETWORK = ChoiceCodec.<Cni>correcting(NetworkSettings::meant)
+    static final ChoiceCodec<Cni> NETWORK = ChoiceCodec.<Cni>correcting(
+                    text -> meant(text).map(Correction::of))
             .or(
                     own(
                                     "flannel",

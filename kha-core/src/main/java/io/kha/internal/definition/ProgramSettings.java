@@ -76,7 +76,8 @@ final class ProgramSettings {
             Function.identity(),
             Function.identity());
 
-    static final ChoiceCodec<Programs> PROGRAMS = ChoiceCodec.<Programs>correcting(ProgramSettings::meant)
+    static final ChoiceCodec<Programs> PROGRAMS = ChoiceCodec.<Programs>correcting(
+                    text -> meant(text).map(Correction::of))
             .or(APT, as(AptPrograms.class))
             .or(FOLDER, as(Programs.Folder.class))
             .or(ARCHIVE, as(Programs.Archive.class))

@@ -36,7 +36,7 @@ final class Scalars {
             (s, _) -> Optional.of(s.text())
                     .filter(text -> !s.plain() || truth(text).isEmpty()),
             t -> t,
-            text -> truth(text).map(on -> on ? "1" : "0"));
+            text -> truth(text).map(on -> Correction.of(on ? "1" : "0")));
 
     /** Text that can be {@code true} or {@code false}, such as values of flags. */
     static final Codec<String> FLAG = new Scalar<>(
@@ -51,11 +51,15 @@ final class Scalars {
             Schema.of("type", List.of("integer", "string"), "pattern", "^" + WHOLE + "$"),
             (s, _) -> WHOLE.matcher(s.text()).matches() ? Optional.of(Integer.valueOf(s.text())) : Optional.empty(),
             n -> n,
-            Meant::number);
+            text -> Meant.number(text).map(Correction::of));
 
     /** {@code true} or {@code false}. */
     static final Codec<Boolean> SWITCH = new Scalar<>(
-            "true or false", Schema.of("type", "boolean"), (s, _) -> truth(s.text()), on -> on, Meant::truth);
+            "true or false",
+            Schema.of("type", "boolean"),
+            (s, _) -> truth(s.text()),
+            on -> on,
+            text -> Meant.truth(text).map(Correction::of));
 
     /** A path on this machine, relative to the document's folder. Written as an absolute path, because the reader may use another folder. */
     static final Codec<Path> PATH = new Scalar<>(
@@ -86,7 +90,7 @@ final class Scalars {
                 Schema.of("enum", List.copyOf(words.keySet())),
                 (s, _) -> Optional.ofNullable(words.get(s.text())),
                 name::apply,
-                text -> Spelling.nearest(text, words.keySet()));
+                text -> Spelling.nearest(text, words.keySet()).map(Correction::of));
     }
 
     /** Reads the words that are booleans in every version of YAML. */
@@ -140,7 +144,7 @@ final class Scalars {
             Map<String, Object> schema,
             Reader<T> reader,
             Writer<T> writer,
-            Function<String, Optional<String>> correction)
+            Function<String, Optional<Correction>> correction)
             implements Codec<T> {
         @Override
         public Optional<T> read(Value value, String example, ReadContext context) {

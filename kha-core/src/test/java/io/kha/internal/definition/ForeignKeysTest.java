@@ -36,6 +36,26 @@ class ForeignKeysTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            apiVersion: v1                  | edit remove {path=apiVersion}
+            dryRun: true                    | manual manual
+            spec: {etcd: {dataDir: /a}}     | edit move-key {path=spec.etcd.dataDir, to=etcd}
+            kubernetesVersion: v1.34.1      | manual manual
+            endpoint: 10.0.0.80             | edit set {path=endpoint}
+            workers: a for b                | edit set {path=workers, value=[a for b]}
+            """)
+    void anEditFollowsFromTheTable_notFromTheWords(String mistake, String action) {
+        assertEquals(
+                "[" + action + "]",
+                problems(ONE + mistake)
+                        .getFirst()
+                        .remedies()
+                        .getFirst()
+                        .actions()
+                        .toString());
+    }
+
     @Test
     void everyTargetIsInTheSchema() {
         var top = Shape.of(Stream.of(Settings.CLUSTER.schema()));
