@@ -18,6 +18,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.Programs;
+import io.kha.Rotation;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Content;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nobody can test guesses of a private configuration, patch, audit policy or repository against a plain digest. */
 class PrivateDocumentsTest {
     private static final Host MASTER = Host.of("10.0.0.1");
+    private static final Host SECOND = Host.of("10.0.0.2");
     private static final String FILES = "/etc/kubernetes/files/";
 
     private static final String POLICY = "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: None}] # 4711\n";
@@ -83,6 +85,7 @@ class PrivateDocumentsTest {
 
     private Kha kha;
     private SimulatedHost master;
+    private SimulatedHost second;
 
     private static String sha256(String text, int length) {
         return Content.of(text).sha256().substring(0, length);
@@ -107,9 +110,10 @@ class PrivateDocumentsTest {
     }
 
     private void freshHost() {
-        var fleet = SimulatedFleet.of(List.of(MASTER));
+        var fleet = SimulatedFleet.of(List.of(MASTER, SECOND));
         kha = Built.kha(fleet);
         master = fleet.host(MASTER.name());
+        second = fleet.host(SECOND.name());
     }
 
     @AfterEach
@@ -225,6 +229,23 @@ class PrivateDocumentsTest {
         freshHost();
         kha.apply(confirmed(kha.planRestore(cluster, backup))).orThrow();
         Converged.check(kha, cluster);
+        hasTheEarlierNames();
+    }
+
+    @Test
+    void anUpgradeARotationAndANewMasterKeepTheEarlierNames() throws IOException {
+        var newer = builtByAnEarlierRelease(PATCHED).with(c -> c.kubernetes("1.36.2"));
+        Converged.to(kha, newer);
+        kha.apply(kha.planRotation(newer, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)).orThrow();
+        kha.apply(kha.planRotation(newer, Rotation.ISSUE_NEW, Rotation.Key.CLUSTER_CA)).orThrow();
+        kha.apply(kha.planRotation(newer, Rotation.DISTRUST_OLD, Rotation.Key.CLUSTER_CA)).orThrow();
+        hasTheEarlierNames();
+
+        var before = manifests();
+        var grown = newer.with(c -> c.addMasters(List.of(SECOND)));
+        Converged.to(kha, grown);
+        assertEquals(before, manifests());
+        master = second;
         hasTheEarlierNames();
     }
 
