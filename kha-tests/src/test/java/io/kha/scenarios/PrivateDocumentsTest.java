@@ -236,9 +236,12 @@ class PrivateDocumentsTest {
     void anUpgradeARotationAndANewMasterKeepTheEarlierNames() throws IOException {
         var newer = builtByAnEarlierRelease(PATCHED).with(c -> c.kubernetes("1.36.2"));
         Converged.to(kha, newer);
-        kha.apply(kha.planRotation(newer, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)).orThrow();
-        kha.apply(kha.planRotation(newer, Rotation.ISSUE_NEW, Rotation.Key.CLUSTER_CA)).orThrow();
-        kha.apply(kha.planRotation(newer, Rotation.DISTRUST_OLD, Rotation.Key.CLUSTER_CA)).orThrow();
+        kha.apply(kha.planRotation(newer, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
+                .orThrow();
+        kha.apply(kha.planRotation(newer, Rotation.ISSUE_NEW, Rotation.Key.CLUSTER_CA))
+                .orThrow();
+        kha.apply(kha.planRotation(newer, Rotation.DISTRUST_OLD, Rotation.Key.CLUSTER_CA))
+                .orThrow();
         hasTheEarlierNames();
 
         var before = manifests();

@@ -3,6 +3,7 @@ package io.kha.scenarios;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Binaries;
@@ -246,6 +247,29 @@ class UsersKubeconfigsTest {
             assertEquals(stage == Rotation.TRUST_BOTH, LeafCheck.isLeafOf(pem, old));
         }
         Converged.check(kha, cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kubeadm", "binaries"})
+    void anOrdinaryUsersFileFollowsARenewalAndARotation(String layout) {
+        build(layout);
+        var file = "/home/ops/.kube/config";
+        master.write("/etc/passwd", "ops:x:1000:1000::/home/ops:/usr/sbin/nologin\n");
+        cluster = cluster.with(c -> c.kubeadm(k -> k.kubectlUsers("root", "ops")));
+        changesOnlyKubeconfigs(Converged.to(kha, cluster));
+        var first = edited(master.text(file));
+        master.write(file, "0600", "1000:1000", first.getBytes(UTF_8));
+
+        fleet.advance(Duration.ofDays(340));
+        kha.apply(Plan.read(cluster, kha.planRenewal(cluster).toJson())).orThrow();
+        assertNotEquals(first, master.text(file));
+        for (var stage : Rotation.values()) {
+            kha.apply(kha.planRotation(cluster, stage, Rotation.Key.CLUSTER_CA)).orThrow();
+        }
+        Converged.check(kha, cluster);
+        assertTrue(master.text(file).contains(OTHER_CLUSTER));
+        assertTrue(LeafCheck.isLeafOf(CertificateText.in(master.text(file).replace(OTHER_USER, "")), master.text(CA)));
+        assertEquals("1000:1000", master.file(file).owner());
     }
 
     @Test

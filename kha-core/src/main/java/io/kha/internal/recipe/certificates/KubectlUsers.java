@@ -229,6 +229,15 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
     }
 
     private static Decision noUser(UserHome home, Seen seen, Fleet fleet) {
+        var answer = seen.get(UserHome.read(home.user()));
+        if (!answer.out().isBlank()) { // the probe has found the user, and then failed
+            return Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "kha cannot act as the user " + home.user() + " to write a kubeconfig: "
+                            + answer.err().strip(),
+                    Remedies.either("install setpriv from util-linux 2.31 or later", unlisting(home, fleet)));
+        }
         return Reported.refused(
                 fleet,
                 seen.host().name(),
@@ -249,7 +258,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                 "the user " + home.user() + " cannot read or replace " + home.path()
                         + ", and kha writes it as that user",
                 Remedies.of("make " + home.user() + " the owner of the home directory, of " + home.directory()
-                                + " and of the file")
+                                + " and of the file; create the home directory if it is missing")
                         .or("or ", unlisting(home, fleet)));
     }
 

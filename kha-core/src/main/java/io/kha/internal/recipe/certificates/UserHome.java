@@ -27,12 +27,12 @@ record UserHome(String user, List<String> lines) {
             + " echo \"$(stat -L -c \"%a %u:%g\" config) $(sha256sum <config | cut -c-64)\";"
             + " grep -aoE \"" + KubeconfigFields.PATTERN + "\" config; exit 0";
 
-    /** Prints a user's ids and home, and runs {@link #PROBE} as that user. */
+    /** Prints a user's ids and home, and runs {@link #PROBE} as that user. Root needs no setpriv. */
     private static final String SCRIPT = "uid=$(id -u \"$0\") && gid=$(id -g \"$0\")"
             + " && home=$(getent passwd \"$0\" | cut -d: -f6) && [ -n \"$home\" ] || exit 1;"
             + " echo \"$uid:$gid\"; echo \"$home\";"
-            + " setpriv --reuid=\"$uid\" --regid=\"$gid\" --init-groups sh -c " + Words.quote(List.of(PROBE))
-            + " \"$home/.kube\"";
+            + " [ \"$uid\" = 0 ] || set -- setpriv --reuid=\"$uid\" --regid=\"$gid\" --init-groups;"
+            + " \"$@\" sh -c " + Words.quote(List.of(PROBE)) + " \"$home/.kube\"";
 
     /** Replaces the kubeconfig in the directory {@code $1} with the input, atomically and with mode 0600. {@code $2} is its owner. */
     private static final String WRITE = "set -e; mkdir -p -m 750 \"$1\"; new=$(mktemp \"$1/.config.XXXXXX\");"
