@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Shown;
 import io.kha.internal.engine.CancelledException;
 import io.kha.internal.engine.Heartbeat;
 import io.kha.internal.engine.LogContext;
@@ -275,7 +276,7 @@ final class Calls {
     /** Has only the transport's class, because its text may have secrets. */
     @Override
     public String toString() {
-        var state = closed ? "closed" : running.isEmpty() ? "idle" : Plan.counted(running.size(), "call");
+        var state = closed ? "closed" : running.isEmpty() ? "idle" : Shown.counted(running.size(), "call");
         return "Kha over " + transport.getClass().getName() + " (" + state + ")";
     }
 }

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Shown;
 import io.kha.internal.checks.KubeletFieldsCheck;
 import io.kha.internal.definition.Confinement;
 import io.kha.internal.definition.DefinitionText;
@@ -207,6 +208,6 @@ public final class DefinitionReader {
 
     @Override
     public String toString() {
-        return "confined reader of " + Plan.counted(values.parts.size(), "document");
+        return "confined reader of " + Shown.counted(values.parts.size(), "document");
     }
 }

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Shown;
 import io.kha.internal.document.HighlightsText;
 import io.kha.internal.document.StepsText;
 import java.util.ArrayList;
@@ -32,22 +33,22 @@ final class LossText {
 
     private static String counted(String kind, int count) {
         return switch (kind) {
-            case Loss.HOST -> Plan.counted(count, "host");
-            case Loss.FILE -> Plan.counted(count, "file");
-            case Loss.ENCRYPTION_KEY -> Plan.counted(count, "encryption key");
-            case Loss.ETCD_DATA -> "the current data of " + Plan.counted(count, "etcd member");
-            case Loss.SNAPSHOTS -> "the snapshots of " + Plan.counted(count, "etcd member");
-            case Loss.POD -> Plan.counted(count, "pod");
-            case Loss.EMPTY_DIR -> "the emptyDir data of " + Plan.counted(count, "workload");
-            case Loss.VOLUME -> Plan.counted(count, "local volume");
-            case Loss.OBJECT_DATA -> "values in " + Plan.counted(count, "object");
-            case Loss.CHANGE_BY_HAND -> "manual changes in " + Plan.counted(count, "place");
-            case Loss.BACKUP_EDITS -> "any manual edits in " + Plan.counted(count, "restored ConfigMap");
-            case Loss.ADDON -> Plan.counted(count, "add-on");
+            case Loss.HOST -> Shown.counted(count, "host");
+            case Loss.FILE -> Shown.counted(count, "file");
+            case Loss.ENCRYPTION_KEY -> Shown.counted(count, "encryption key");
+            case Loss.ETCD_DATA -> "the current data of " + Shown.counted(count, "etcd member");
+            case Loss.SNAPSHOTS -> "the snapshots of " + Shown.counted(count, "etcd member");
+            case Loss.POD -> Shown.counted(count, "pod");
+            case Loss.EMPTY_DIR -> "the emptyDir data of " + Shown.counted(count, "workload");
+            case Loss.VOLUME -> Shown.counted(count, "local volume");
+            case Loss.OBJECT_DATA -> "values in " + Shown.counted(count, "object");
+            case Loss.CHANGE_BY_HAND -> "manual changes in " + Shown.counted(count, "place");
+            case Loss.BACKUP_EDITS -> "any manual edits in " + Shown.counted(count, "restored ConfigMap");
+            case Loss.ADDON -> Shown.counted(count, "add-on");
             case Loss.NETWORK -> "the pod network";
-            case Loss.OBJECT -> Plan.counted(count, "object");
-            case Loss.UNKNOWN -> "unknown pods on " + Plan.counted(count, "node");
-            case Loss.UNEXPLAINED -> "whatever " + Plan.counted(count, "operation") + " may delete or overwrite";
+            case Loss.OBJECT -> Shown.counted(count, "object");
+            case Loss.UNKNOWN -> "unknown pods on " + Shown.counted(count, "node");
+            case Loss.UNEXPLAINED -> "whatever " + Shown.counted(count, "operation") + " may delete or overwrite";
             default -> count + " of kind " + kind;
         };
     }

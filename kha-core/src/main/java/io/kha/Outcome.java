@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Shown;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kha.internal.remedy.Remedy;
@@ -38,7 +39,7 @@ public sealed interface Outcome extends JsonDocument {
 
         @Override
         public String toString() {
-            return "applied: " + (changes == 0 ? "no changes" : Plan.counted(changes, "change"))
+            return "applied: " + (changes == 0 ? "no changes" : Shown.counted(changes, "change"))
                     + diagnostics.stream()
                             .map(it -> "\n  warning: " + it.what())
                             .collect(Collectors.joining());

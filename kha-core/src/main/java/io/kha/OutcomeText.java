@@ -11,7 +11,7 @@ final class OutcomeText {
 
     /** How much an apply has done, and what remains. */
     static String counts(Outcome.Stopped outcome) {
-        var changes = Plan.counted(outcome.changes(), "change");
+        var changes = Shown.counted(outcome.changes(), "change");
         return switch (outcome) {
             case Outcome.Failed it when isRefusal(it) -> "the plan was refused: nothing was changed or destroyed";
             case Outcome.Failed it ->

@@ -382,15 +382,11 @@ public final class Plan implements JsonDocument {
     private String addresses(int most) {
         var addresses = Resolution.addresses(parts.cluster);
         addresses.values().removeIf(Ip::isDnsName);
-        var rest = addresses.size() > most ? "  and " + counted(addresses.size() - most, "more DNS name") + "\n" : "";
+        var rest = addresses.size() > most ? "  and " + Shown.counted(addresses.size() - most, "more DNS name") + "\n" : "";
         return addresses.entrySet().stream()
                 .limit(most)
                 .map(each -> "  " + each.getKey() + " has the address " + each.getValue() + "\n")
                 .collect(Collectors.joining("", "", rest));
-    }
-
-    static String counted(long count, String what) {
-        return count + " " + what + (count == 1 ? "" : "s");
     }
 
     /** Returns in one line the number of changes and what they destroy, or that the plan cannot be applied. */
@@ -406,17 +402,17 @@ public final class Plan implements JsonDocument {
                 .count();
         var text = parts.cluster.name() + ": ";
         if (errors > 0) {
-            text += "cannot be applied: " + counted(errors, "problem");
+            text += "cannot be applied: " + Shown.counted(errors, "problem");
         } else if (isEmpty()) {
             text += "no changes";
         } else {
-            text += counted(changes(), "change") + " on " + WorkText.places(parts.steps);
+            text += Shown.counted(changes(), "change") + " on " + WorkText.places(parts.steps);
         }
         if (errors == 0 && !postponed().isEmpty()) {
             text += " now, other work is postponed";
         }
         if (warnings > 0) {
-            text += ", " + counted(warnings, "warning");
+            text += ", " + Shown.counted(warnings, "warning");
         }
         return errors == 0 && isDestructive() ? text + "; destroys " + LossText.counted(destroys()) : text;
     }

@@ -39,19 +39,6 @@ public record PlannedStep(
         losses = List.copyOf(Objects.requireNonNullElse(losses, List.of())); // JSON of earlier versions lacks the key
     }
 
-    /** Creates a step that destroys nothing. */
-    public PlannedStep(
-            String id,
-            String title,
-            String host,
-            String reason,
-            List<PlannedOp> ops,
-            boolean open,
-            List<String> diff,
-            String seen) {
-        this(id, title, host, reason, ops, open, diff, seen, List.of());
-    }
-
     /** Returns whether this step has {@link #losses()}. */
     public boolean destroys() {
         return !losses.isEmpty();

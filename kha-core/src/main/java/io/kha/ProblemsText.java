@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Shown;
 import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.remedy.Remedy;
@@ -85,7 +86,7 @@ final class ProblemsText {
                 .collect(Collectors.joining());
         return causes.isEmpty() || open == 0 || !plan.errors().isEmpty()
                 ? causes
-                : causes + "  " + Plan.counted(open, "step") + " cannot be decided until this is fixed\n";
+                : causes + "  " + Shown.counted(open, "step") + " cannot be decided until this is fixed\n";
     }
 
     /** The highlights with the remedy of each outage, and without the steps that {@link #causes} has counted. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** What JShell prints of the results of kha's calls. */
 class PrintedTest {
     private static final PlannedStep STEP = new PlannedStep(
-            "host/swap", "swap is off", "m1", "swap is on", List.of(), false, List.of("swapoff -a"), "");
+            "host/swap", "swap is off", "m1", "swap is on", List.of(), false, List.of("swapoff -a"), "", List.of());
     private static final Plan PLAN = Plans.of(
             Definition.parse(
                     "{name: one, kubernetes: 1.36.2, programs: present, masters: [10.0.0.1], network: {bridge: 10.244.0.0/16}}"),

@@ -23,7 +23,7 @@ class SimilarStepsTest {
     private static final String LONG = "  + " + "x".repeat(20_000);
 
     private static PlannedStep step(String host, List<String> diff) {
-        return new PlannedStep("a/b", "it holds", host, "absent", List.of(), false, diff, "");
+        return new PlannedStep("a/b", "it holds", host, "absent", List.of(), false, diff, "", List.of());
     }
 
     private static List<PlannedStep> named(int hosts, String common) {
@@ -57,7 +57,7 @@ class SimilarStepsTest {
         var name = "n".repeat(100);
         var diff = List.of("+ a", "+ a", "script give", "script give", "script keep" + (" " + name).repeat(4));
         var text =
-                StepsText.of(List.of(new PlannedStep("a/b", "it holds", "m1", "absent", List.of(), false, diff, "")));
+                StepsText.of(List.of(new PlannedStep("a/b", "it holds", "m1", "absent", List.of(), false, diff, "", List.of())));
         assertEquals(
                 "    + a\n    + a\n    script give  (2 times)\n    script keep " + name
                         + ("\n        " + name).repeat(3) + "\n",
