@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.util.Shown;
 import io.kha.internal.engine.CancelledException;
 import io.kha.internal.engine.Heartbeat;
 import io.kha.internal.engine.LogContext;
@@ -12,6 +11,7 @@ import io.kha.internal.step.Source;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.FailLate;
 import io.kha.internal.util.Libraries;
+import io.kha.internal.util.Shown;
 import io.kha.step.ClusterApi;
 import io.kha.transport.Transport;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.util.Shown;
 import io.kha.internal.checks.KubeletFieldsCheck;
 import io.kha.internal.definition.Confinement;
 import io.kha.internal.definition.DefinitionText;
@@ -12,6 +11,7 @@ import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Collections;

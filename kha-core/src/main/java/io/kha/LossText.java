@@ -1,8 +1,8 @@
 package io.kha;
 
-import io.kha.internal.util.Shown;
 import io.kha.internal.document.HighlightsText;
 import io.kha.internal.document.StepsText;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

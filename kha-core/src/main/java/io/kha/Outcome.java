@@ -1,10 +1,10 @@
 package io.kha;
 
-import io.kha.internal.util.Shown;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Shown;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;

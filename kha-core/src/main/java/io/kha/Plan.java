@@ -382,7 +382,9 @@ public final class Plan implements JsonDocument {
     private String addresses(int most) {
         var addresses = Resolution.addresses(parts.cluster);
         addresses.values().removeIf(Ip::isDnsName);
-        var rest = addresses.size() > most ? "  and " + Shown.counted(addresses.size() - most, "more DNS name") + "\n" : "";
+        var rest = addresses.size() > most
+                ? "  and " + Shown.counted(addresses.size() - most, "more DNS name") + "\n"
+                : "";
         return addresses.entrySet().stream()
                 .limit(most)
                 .map(each -> "  " + each.getKey() + " has the address " + each.getValue() + "\n")

@@ -1,11 +1,11 @@
 package io.kha;
 
-import io.kha.internal.util.Shown;
 import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

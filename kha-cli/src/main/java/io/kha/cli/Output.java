@@ -34,6 +34,9 @@ final class Output {
 
     /** Keeps what the result says, such as the number of changes. */
     synchronized void fail(KhaException error) {
+        if (!json) {
+            return; // saves loading the writer of results
+        }
         var all = error.toMap();
         if (document instanceof Map<?, ?> result) {
             result.forEach((key, value) -> all.putIfAbsent(String.valueOf(key), value));

@@ -25,7 +25,15 @@ class JournalTest {
 
     private static PlannedStep step(String what) {
         return new PlannedStep(
-                what, "", "m", "", List.of(new PlannedOp("write", what, Map.of(), 1, "11", "")), false, List.of(), "", List.of());
+                what,
+                "",
+                "m",
+                "",
+                List.of(new PlannedOp("write", what, Map.of(), 1, "11", "")),
+                false,
+                List.of(),
+                "",
+                List.of());
     }
 
     private static Journal.Entry entry(String writer, String what) {

@@ -347,7 +347,8 @@ final class Planner {
                         c.ops().stream().map(this::shown).toList(),
                         open,
                         diff,
-                        "", List.of()));
+                        "",
+                        List.of()));
                 digests.end(node.step().id(), node.host(), Overlay.touched(facts, node.host(), c.ops()));
                 ops.put(node.step().id() + "@" + node.host().name(), c.ops());
                 c.ops().forEach(op -> overlay.lay(node.host(), op));

@@ -56,8 +56,8 @@ class SimilarStepsTest {
     void aRepeatedScriptIsCounted_andALongOneIsWrapped() {
         var name = "n".repeat(100);
         var diff = List.of("+ a", "+ a", "script give", "script give", "script keep" + (" " + name).repeat(4));
-        var text =
-                StepsText.of(List.of(new PlannedStep("a/b", "it holds", "m1", "absent", List.of(), false, diff, "", List.of())));
+        var text = StepsText.of(
+                List.of(new PlannedStep("a/b", "it holds", "m1", "absent", List.of(), false, diff, "", List.of())));
         assertEquals(
                 "    + a\n    + a\n    script give  (2 times)\n    script keep " + name
                         + ("\n        " + name).repeat(3) + "\n",

@@ -87,7 +87,16 @@ class DiffTextTest {
     void nothingMovesTheCursor() {
         assertEquals(
                 List.of("  @@ -1,2 +1,2 @@", "   a\tb", "  -\\u001b[2Jgone", "  +\\u202ex"),
-                new PlannedStep("", "", "", "", List.of(), false, diff("a\tb\n\u001b[2Jgone\n", "a\tb\n\u202ex\n"), "", List.of())
+                new PlannedStep(
+                                "",
+                                "",
+                                "",
+                                "",
+                                List.of(),
+                                false,
+                                diff("a\tb\n\u001b[2Jgone\n", "a\tb\n\u202ex\n"),
+                                "",
+                                List.of())
                         .diff());
     }
 }

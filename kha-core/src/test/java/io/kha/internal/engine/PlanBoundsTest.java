@@ -34,7 +34,8 @@ class PlanBoundsTest {
                         .endpoint(Endpoint.existing("10.0.0.99", 6443))
                         .network(Cni.none("10.244.0.0/16"))
                         .programs(Programs.present()));
-        var step = new PlannedStep("join", "joined", "m1", "", List.of(PlannedOps.of(shown)), false, List.of(), "", List.of());
+        var step = new PlannedStep(
+                "join", "joined", "m1", "", List.of(PlannedOps.of(shown)), false, List.of(), "", List.of());
         return new PlanBounds(Plans.of(cluster, List.of(step), List.of(), 0, List.of()))
                 .beyond("join", "m1", List.of(done));
     }

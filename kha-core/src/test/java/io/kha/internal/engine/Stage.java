@@ -81,7 +81,8 @@ public final class Stage {
                 shown.stream().map(PlannedOps::of).toList(),
                 false,
                 List.of(),
-                "", List.of());
+                "",
+                List.of());
         return new PlanBounds(Plans.of(cluster, List.of(planned), List.of(), 0, List.of()))
                 .beyond(step.id(), host.name(), ops);
     }

@@ -106,7 +106,8 @@ class ScreenTest {
                         .network(Cni.none("10.244.0.0/16"))
                         .programs(Programs.present()));
         var steps = Arrays.stream(hosts)
-                .map(h -> new PlannedStep("a/step", "the step is done", h, "", List.of(), false, List.of(), "", List.of()))
+                .map(h -> new PlannedStep(
+                        "a/step", "the step is done", h, "", List.of(), false, List.of(), "", List.of()))
                 .toList();
         var timings = steps.stream().collect(Collectors.toMap(Place::of, _ -> new Timing(100, 0, 2)));
         var plan = PlanInternals.changed(
