@@ -8,7 +8,6 @@ import io.kha.internal.engine.SystemSource;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.operations.HostOwners;
 import io.kha.internal.step.Source;
-import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.FailLate;
 import io.kha.internal.util.Libraries;
 import io.kha.internal.util.Shown;
@@ -190,8 +189,8 @@ final class Calls {
     private static @Nullable ErrorCode code(Object result) {
         return switch (result) {
             case Outcome.Applied _ -> null;
-            case Outcome outcome -> Diagnostics.code(outcome.diagnostics());
-            case Plan plan when !plan.errors().isEmpty() -> Diagnostics.code(plan.diagnostics());
+            case Outcome outcome -> ErrorCode.likelyCause(outcome.diagnostics());
+            case Plan plan when !plan.errors().isEmpty() -> ErrorCode.likelyCause(plan.diagnostics());
             case IllegalArgumentException _ -> ErrorCode.INVALID_CALL;
             case KhaException e -> e.code();
             case Throwable _ -> ErrorCode.UNKNOWN;

@@ -3,7 +3,6 @@ package io.kha;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +84,7 @@ public record DrillReport(
     public List<Diagnostic> diagnostics() {
         var all = new ArrayList<Diagnostic>();
         if (lostWrites != 0) {
-            all.add(Diagnostics.error(ErrorCode.ETCD_PROBLEM, "", "confirmed writes were lost: " + lostWrites, ""));
+            all.add(ErrorCode.ETCD_PROBLEM.error("", "confirmed writes were lost: " + lostWrites, ""));
         }
         acts.forEach(act -> all.addAll(act.diagnostics()));
         return Lists.concat(all, errors);

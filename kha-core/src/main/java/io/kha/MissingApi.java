@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.document.Reports;
 import io.kha.internal.step.Finding;
-import io.kha.internal.util.Diagnostics;
 import java.util.List;
 
 /** What a {@link Kha} says that has found no client for the Kubernetes API. */
@@ -14,8 +13,7 @@ final class MissingApi {
     private MissingApi() {}
 
     static Plan addTo(Plan plan) {
-        var error =
-                Diagnostics.error(ErrorCode.MISSING_DEPENDENCY, plan.cluster().name(), WHAT, REMEDY);
+        var error = ErrorCode.MISSING_DEPENDENCY.error(plan.cluster().name(), WHAT, REMEDY);
         return plan.plus(List.of(error));
     }
 

@@ -3,7 +3,6 @@ package io.kha;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import java.util.List;
 import java.util.Objects;
@@ -70,7 +69,7 @@ public sealed interface Outcome extends JsonDocument {
         /** Why the apply has stopped, which tells whether a retry can help. */
         @JsonProperty
         default ErrorCode code() {
-            return Diagnostics.code(diagnostics());
+            return ErrorCode.likelyCause(diagnostics());
         }
 
         @JsonProperty
@@ -156,7 +155,7 @@ public sealed interface Outcome extends JsonDocument {
                             ? Remedy.APPLY
                                     .as("apply again")
                                     .error(code, remaining.cluster().wording(), "", "the deadline has passed: " + this)
-                            : Diagnostics.error(code, "", toString(), ""));
+                            : code.error("", toString(), ""));
         }
 
         @Override

@@ -323,12 +323,11 @@ public final class Plan implements JsonDocument {
     public Plan orThrow() {
         var found = errors();
         if (!found.isEmpty()) {
-            var stale = Retry.now(Diagnostics.error(
-                    ErrorCode.STALE_PLAN,
+            var stale = Retry.now(ErrorCode.STALE_PLAN.error(
                     "plan",
                     "the plan had errors when it was saved, and a saved plan keeps its errors even if their cause is gone",
                     "plan again"));
-            boolean lasts = parts.saved && Diagnostics.code(found).retryable();
+            boolean lasts = parts.saved && ErrorCode.likelyCause(found).retryable();
             throw KhaException.listing(
                     "the plan has errors, so nothing was changed", lasts ? Lists.concat(List.of(stale), found) : found);
         }

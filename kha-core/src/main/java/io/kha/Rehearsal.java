@@ -1,7 +1,6 @@
 package io.kha;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.kha.internal.util.Diagnostics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -57,7 +56,7 @@ public record Rehearsal(
     public List<Diagnostic> diagnostics() {
         var code = ErrorCode.BACKUP_PROBLEM;
         return Stream.concat(
-                        failures.stream().map(it -> Diagnostics.error(code, "", it, "")),
+                        failures.stream().map(it -> code.error("", it, "")),
                         warnings.stream()
                                 .map(it -> Diagnostic.warning("", it, "").withCode(code)))
                 .toList();

@@ -95,7 +95,7 @@ public class TransportException extends KhaException {
 
     @Override
     public List<Diagnostic> diagnostics() {
-        return List.of(parts != null ? parts.withCode(code()) : Diagnostics.error(code(), host, reason(), ""));
+        return List.of(parts != null ? parts.withCode(code()) : code().error(host, reason(), ""));
     }
 
     /** The message without the name of the host. */

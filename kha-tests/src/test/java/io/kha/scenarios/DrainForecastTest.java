@@ -16,7 +16,6 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.fixtures.SlowAfterFirstCase;
-import io.kha.internal.util.Diagnostics;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import java.util.List;
@@ -96,7 +95,7 @@ class DrainForecastTest {
         post(BUDGETS, BUDGET.formatted(1));
         var upgrade = kha.plan(built.with(c -> c.kubernetes("1.36.3")));
         blocks(upgrade.errors(), "w1");
-        assertEquals(ErrorCode.DRAIN_BLOCKED, Diagnostics.code(upgrade.diagnostics()));
+        assertEquals(ErrorCode.DRAIN_BLOCKED, ErrorCode.likelyCause(upgrade.diagnostics()));
         blocks(
                 kha.plan(built.with(c -> c.maintenance(m -> m.hostUpdate("now"))))
                         .errors(),

@@ -30,7 +30,6 @@ import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.StepId;
-import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -252,7 +251,7 @@ class ErrorCodesTest extends WithSeededHosts {
     void theResetOfOneEtcdMemberIsUnsafe() {
         running(_ -> {});
         var plan = kha.planHostReset(cluster, cluster.etcdMembers().getFirst().name());
-        assertEquals(ErrorCode.UNSAFE_CHANGE, Diagnostics.code(plan.diagnostics()));
+        assertEquals(ErrorCode.UNSAFE_CHANGE, ErrorCode.likelyCause(plan.diagnostics()));
     }
 
     @Test

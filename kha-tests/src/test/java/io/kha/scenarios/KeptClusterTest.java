@@ -23,7 +23,6 @@ import io.kha.Rotation;
 import io.kha.Wording;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.util.Diagnostics;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -264,9 +263,10 @@ class KeptClusterTest {
         masters.subList(0, 2).forEach(master -> fleet.crash(host(master)));
         var plan = kha.plan(cluster.with(c -> c.masters(masters.subList(2, 5)).leaving(masters.subList(0, 2))));
         refuses(plan, "etcd has no quorum");
-        assertEquals(ErrorCode.ETCD_QUORUM, Diagnostics.code(plan.diagnostics()), plan.diagnostics()::toString);
+        assertEquals(ErrorCode.ETCD_QUORUM, ErrorCode.likelyCause(plan.diagnostics()), plan.diagnostics()::toString);
         assertEquals(
-                ErrorCode.HOST_UNREACHABLE, Diagnostics.code(kha.plan(cluster).diagnostics()));
+                ErrorCode.HOST_UNREACHABLE,
+                ErrorCode.likelyCause(kha.plan(cluster).diagnostics()));
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.kha.internal.download;
 import io.kha.DownloadFailedException;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
-import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.RetryAfter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -171,7 +170,7 @@ public final class Transfers {
         Stop.check(watcher);
         if (!e.isPassing() || attempt == Network.ATTEMPTS) {
             var headline = "cannot download " + Addresses.shown(address);
-            var error = e.addedTo(Diagnostics.error(ErrorCode.DOWNLOAD_REFUSED, "", headline, ""), "");
+            var error = e.addedTo(ErrorCode.DOWNLOAD_REFUSED.error("", headline, ""), "");
             var message = headline + ": " + e.getMessage();
             throw e.isPassing()
                     ? new DownloadFailedException(error, message, e)

@@ -17,7 +17,6 @@ import io.kha.Report;
 import io.kha.internal.document.Unhealthy;
 import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import java.time.Duration;
 import java.time.Instant;
@@ -201,7 +200,7 @@ public final class DrillRun {
                     "the drill was cancelled before kha could confirm that the cluster is healthy again");
         } else if (!healthy) {
             var last = target.verify();
-            var code = last.healthy() ? ErrorCode.WAIT_TIMED_OUT : Diagnostics.code(last.diagnostics());
+            var code = last.healthy() ? ErrorCode.WAIT_TIMED_OUT : ErrorCode.likelyCause(last.diagnostics());
             var findings = errors(last).map(Diagnostic::toString).collect(Collectors.joining("; "));
             act.error(
                     code,

@@ -231,7 +231,7 @@ public record AdoptionRun(Engine engine, Cluster entry, Set<String> referenced) 
     }
 
     static Diagnostic unread(UnknownRead u) {
-        return Diagnostics.error(u.code(), u.host().name(), String.valueOf(u.getMessage()), FailureRemedies.of(u));
+        return u.code().error(u.host().name(), String.valueOf(u.getMessage()), FailureRemedies.of(u));
     }
 
     private void require(List<Diagnostic> obstacles) {

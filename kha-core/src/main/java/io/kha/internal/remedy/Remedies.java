@@ -7,7 +7,6 @@ import io.kha.Fix;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Wording;
-import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -221,7 +220,7 @@ public final class Remedies {
     }
 
     public Diagnostic error(ErrorCode code, Wording wording, String where, String headline, String... details) {
-        return to(Diagnostics.error(code, where, "", "").withText(headline, List.of(details)), wording);
+        return to(code.error(where, "", "").withText(headline, List.of(details)), wording);
     }
 
     public KhaException exception(ErrorCode code, Wording wording, String headline, String... details) {

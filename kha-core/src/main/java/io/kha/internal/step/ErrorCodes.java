@@ -7,7 +7,6 @@ import io.kha.KhaException;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -133,7 +132,7 @@ public final class ErrorCodes {
                 .flatMap(it -> it.diagnostics().stream())
                 .map(helped)
                 .toList();
-        var code = Diagnostics.code(all);
+        var code = ErrorCode.likelyCause(all);
         var cause = causes.stream().filter(it -> it.code().equals(code)).findFirst();
         return new KhaException(all, message, cause.orElse(null));
     }

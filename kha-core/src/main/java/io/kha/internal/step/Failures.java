@@ -4,7 +4,6 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedies;
-import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import java.util.List;
 
@@ -17,7 +16,7 @@ public final class Failures {
 
     /** For an apply that stops without any operation having failed. */
     public static Diagnostic of(ErrorCode code, String host, String step, String message, String remedy) {
-        return Diagnostics.error(code, host, message, remedy).withFailure(step, "", -1, message);
+        return code.error(host, message, remedy).withFailure(step, "", -1, message);
     }
 
     public static Diagnostic of(
@@ -28,8 +27,7 @@ public final class Failures {
     /** The failure of an operation, without a remedy. */
     public static Diagnostic of(ErrorCode code, String host, String step, String operation, int exit, String text) {
         var output = Shown.lines(text);
-        var error = Diagnostics.error(
-                        code, host, operation.isEmpty() ? output : Shown.visible(operation) + ": " + output, "")
+        var error = code.error(host, operation.isEmpty() ? output : Shown.visible(operation) + ": " + output, "")
                 .withFailure(step, operation, exit, output);
         if (operation.isEmpty()) {
             return error;

@@ -62,12 +62,4 @@ public final class Diagnostics {
                 : cause instanceof UnknownRead u ? u.code() : ErrorCode.UNKNOWN;
         return code.equals(ErrorCode.UNKNOWN) ? otherwise : code;
     }
-
-    public static Diagnostic error(ErrorCode code, String where, String what, String remedy) {
-        return code.error(where, what, remedy);
-    }
-
-    public static ErrorCode code(List<Diagnostic> all) {
-        return ErrorCode.likelyCause(all);
-    }
 }
