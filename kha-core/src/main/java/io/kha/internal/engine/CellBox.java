@@ -22,7 +22,7 @@ final class CellBox implements Cells {
         }
     };
 
-    /** What steps compute once in a run; see {@link io.kha.internal.step.FleetCache#forRun}. */
+    /** What steps compute once in a run; see {@link io.kha.internal.step.Fleet#cachedForRun}. */
     final Map<Object, Object> computed = new HashMap<>();
 
     private final Map<String, Object> made = new HashMap<>();

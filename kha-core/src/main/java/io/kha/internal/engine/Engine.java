@@ -16,6 +16,7 @@ import io.kha.internal.document.PlanInternals;
 import io.kha.internal.engine.OwnerCheck.Foreign;
 import io.kha.internal.handover.Handover;
 import io.kha.internal.step.Finding;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.HealthPart;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Source;
@@ -23,7 +24,6 @@ import io.kha.internal.step.StatusPart;
 import io.kha.internal.util.Diagnostics;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -259,8 +259,7 @@ public final class Engine implements AutoCloseable {
                 return recorder.alone(facts);
             }
             var cells = new CellBox(source);
-            cells.computed.put(
-                    Plan.class, Optional.of(given)); // for FleetCache.applied: a fresh plan may name fewer losses
+            facts.applied = given; // a fresh plan may name fewer losses
             var runner = new Runner(
                     plan, job, connections, facts, survey, cells, source::now, reporter, cancellation, closing);
             return runner.run(recorder);

@@ -4,6 +4,7 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.Plan;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
@@ -69,6 +70,10 @@ final class Facts {
     /** Of the plan that is being applied; null while one is made. */
     @Nullable
     PlanBounds approved;
+
+    /** The plan that the caller passed to the apply, once its steps run. */
+    @Nullable
+    Plan applied;
 
     Facts(Supplier<Instant> clock, Redactor redactor) {
         this.clock = clock;

@@ -3,13 +3,12 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
+import io.kha.Plan;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.Deferred;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.ParseCache;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.ApiAnswer;
@@ -22,10 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The basis of a decision: the hosts' answers, and on top of them the changes of earlier planned steps. */
-final class FleetView implements PlannedFleet, FleetCache {
+final class FleetView implements Fleet {
     private final Map<Object, Object> cache = new HashMap<>();
     private final Cluster cluster;
     private final Facts facts;
@@ -54,13 +54,21 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
-    public Map<Object, Object> cache() {
-        return cache;
+    public <T> T cached(Object key, Supplier<T> value) {
+        return once(cache, key, value);
     }
 
     @Override
-    public Map<Object, Object> runCache() {
-        return cells instanceof CellBox run ? run.computed : cache;
+    public <T> T cachedForRun(Object key, Supplier<T> value) {
+        return once(cells instanceof CellBox run ? run.computed : cache, key, value);
+    }
+
+    /** Unlike computeIfAbsent, this lets one value be made of others. */
+    @SuppressWarnings("unchecked")
+    private static <T> T once(Map<Object, Object> cache, Object key, Supplier<T> value) {
+        var known = cache.containsKey(key) ? (T) cache.get(key) : value.get();
+        cache.put(key, known);
+        return known;
     }
 
     @Override
@@ -95,6 +103,11 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
+    public Optional<Plan> appliedPlan() {
+        return Optional.ofNullable(facts.applied);
+    }
+
+    @Override
     public boolean leavesOut(String step, Host host) {
         return facts.approved != null && !facts.approved.shows(step, host.name());
     }
@@ -110,7 +123,7 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
-    public Optional<TransportException> trouble(Host host) {
+    public Optional<TransportException> connectionError(Host host) {
         return facts.trouble(host) instanceof TransportException it && !answers(host)
                 ? Optional.of(it)
                 : Optional.empty();

@@ -1,8 +1,8 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.step.Fleet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;

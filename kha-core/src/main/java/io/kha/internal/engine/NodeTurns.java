@@ -1,10 +1,10 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.GateCall;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.step.Fleet;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.kha.internal.engine;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.LinkedHashSet;

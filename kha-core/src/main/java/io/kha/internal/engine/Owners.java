@@ -2,7 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Diagnostic;
 import io.kha.Host;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.List;

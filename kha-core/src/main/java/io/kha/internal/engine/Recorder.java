@@ -4,7 +4,7 @@ import io.kha.Event;
 import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.transport.Batch;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;

@@ -7,7 +7,6 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.Cells;
-import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.GateCall;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.StepSeries;
@@ -94,7 +93,7 @@ final class Runner {
         this.secondCheck = new SecondCheck(() -> view(null, cells), survey, facts, failure);
         this.lateReads = new LateReads(
                 graph, connections, survey, facts, failure, listener, busy::add, this::idle, this::apiMayStart);
-        this.approved = FleetCache.applied(view(null, cells)).orElse(plan);
+        this.approved = view(null, cells).appliedPlan().orElse(plan);
         this.lossCheck = new LossCheck(approved, job, facts, lateReads, failure, () -> view(null, cells));
         this.recovery = new Recovery(plan.cluster(), graph, connections, facts, survey, failure, listener, this::idle);
     }

@@ -3,9 +3,9 @@ package io.kha.internal.objects;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Loss;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.Collection;

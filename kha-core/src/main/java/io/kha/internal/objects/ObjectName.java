@@ -4,8 +4,8 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Chart;
 import io.kha.Loss;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.LinkedHashMap;

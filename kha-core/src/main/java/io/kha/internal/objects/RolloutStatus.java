@@ -2,9 +2,9 @@ package io.kha.internal.objects;
 
 import io.kha.Host;
 import io.kha.internal.nodes.InitializedNodes;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.HashSet;

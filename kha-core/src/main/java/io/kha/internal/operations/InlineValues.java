@@ -7,7 +7,7 @@ import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.addons.Releases;
 import io.kha.internal.recipe.base.Known;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.transport.Read;
 import java.util.HashMap;
 import java.util.List;

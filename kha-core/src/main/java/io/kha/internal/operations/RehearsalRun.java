@@ -24,11 +24,10 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
@@ -161,7 +160,7 @@ public final class RehearsalRun {
         var fit = new ArrayList<RehearsalHost>();
         var obstacles = new StringBuilder("no master can run the rehearsal");
         for (var master : cluster.masters()) {
-            var host = new RehearsalHost(master, cluster, PlannedFleet.inventory(fleet));
+            var host = new RehearsalHost(master, cluster, fleet.inventory());
             host.obstacle(fleet, packed, bytes)
                     .ifPresentOrElse(why -> obstacles.append("\n  " + master + ": " + why), () -> fit.add(host));
         }

@@ -13,7 +13,6 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.workloads.RepairExcuse;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
@@ -115,8 +114,9 @@ final class AddonsReview {
                 || Lists.only(Op.Api.class, Effects.likelyOps(step, plan)).stream()
                         .filter(op -> op.method().equals("PATCH") && op.path().contains("/daemonsets/"))
                         .map(op -> new Read.Api(op.path().replaceFirst("\\?.*", "")))
-                        .anyMatch(read -> Known.asked(() -> ApiLists.object(PlannedFleet.advisory(plan.fleet()), read)
-                                        .isPresent())
+                        .anyMatch(read -> Known.asked(
+                                        () -> ApiLists.object(plan.fleet().advisory(), read)
+                                                .isPresent())
                                 .orElse(true));
     }
 

@@ -22,12 +22,11 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Declaration;
 import io.kha.internal.step.Deferred;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InRestore;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
-import io.kha.step.Fleet;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +58,7 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
     private Optional<Diagnostic> ofBrokenMaster(Host master) {
         var renewal = StepId.KUBEADM_RENEWED;
         var left = Deferred.on(renewal.id(), master);
-        boolean due = plan.steps().stream().anyMatch(renewal::is) || PlannedFleet.postpones(fleet, left);
+        boolean due = plan.steps().stream().anyMatch(renewal::is) || fleet.postpones(left);
         if (!due
                 || !canPostpone()
                 || !fleet.answers(master)
@@ -78,13 +77,12 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
     }
 
     private Optional<StartFault> stoppedUnit(Host master) {
-        return Known.orEmpty(
-                () -> StartFault.ofNode(PlannedFleet.advisory(fleet).seen(master), fleet.cluster()));
+        return Known.orEmpty(() -> StartFault.ofNode(fleet.advisory().seen(master), fleet.cluster()));
     }
 
     /** Other work on the master may repair it, and so may the renewal if it was interrupted, or if a process has old certificates. */
     private boolean staysDown(Host master) {
-        var seen = PlannedFleet.advisory(fleet).seen(master);
+        var seen = fleet.advisory().seen(master);
         var masters = Apiservers.existing(fleet);
         if (!masters.contains(master) || DiskFault.isOn(master, fleet) || FilesFirst.FOR_RENEWAL.stops(master, fleet)) {
             return false; // these have problems of their own
@@ -138,7 +136,7 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
                 .forEach(step -> plan.requests().left().add(Deferred.on(step.id(), host)));
         return plan.recipe().placements().stream()
                 .map(it -> it.step().id())
-                .anyMatch(step -> PlannedFleet.postpones(fleet, Deferred.on(step, host)) && renews(step));
+                .anyMatch(step -> fleet.postpones(Deferred.on(step, host)) && renews(step));
     }
 
     private boolean renews(String step) {

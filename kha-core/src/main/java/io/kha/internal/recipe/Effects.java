@@ -18,7 +18,6 @@ import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -146,7 +145,7 @@ final class Effects {
 
     /** Whether a leaving host has no Node object to drain. A restore may bring the object back. */
     private boolean hasLeft(Host host) {
-        var now = PlannedFleet.advisory(plan.fleet());
+        var now = plan.fleet().advisory();
         return now.cluster().leaving().contains(host)
                 && Restore.by(plan.recipe()).isEmpty()
                 && Known.orElse(() -> !ApiLists.nodes(now).containsKey(host.name()), false);
@@ -157,9 +156,7 @@ final class Effects {
         var read = new Read.Api(request.path().replaceFirst("\\?.*", ""));
         if (workload.matches()
                 && Known.orElse(
-                        () -> ApiLists.object(PlannedFleet.advisory(plan.fleet()), read)
-                                .isEmpty(),
-                        false)) {
+                        () -> ApiLists.object(plan.fleet().advisory(), read).isEmpty(), false)) {
             newWorkloads.add(workload.group(1) + "/" + workload.group(2));
         }
     }

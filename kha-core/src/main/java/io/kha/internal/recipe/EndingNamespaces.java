@@ -9,13 +9,12 @@ import io.kha.internal.recipe.addons.Purge;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.AllAddons;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
-import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -30,7 +29,7 @@ final class EndingNamespaces {
     private EndingNamespaces() {}
 
     static List<Diagnostic> warnings(Reviewer.Draft plan) {
-        var now = PlannedFleet.advisory(plan.fleet());
+        var now = plan.fleet().advisory();
         return Stream.<Addon>concat(Charts.of(now.cluster()).stream(), AllAddons.manifests(now.cluster()).stream())
                 .filter(addon -> isInstalled(addon, plan))
                 .flatMap(addon -> Known.asked(() -> warnings(addon, now)).orElse(List.of()).stream())

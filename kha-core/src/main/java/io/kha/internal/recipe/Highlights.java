@@ -11,12 +11,11 @@ import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.restore.LeftWork;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -68,7 +67,7 @@ public final class Highlights {
                 .map(entry ->
                         said("unfinished", named(entry) + " is unfinished; this plan includes its remaining work"))
                 .toList();
-        var form = NormalForm.of(plan.fleet().cluster(), PlannedFleet.inventory(plan.fleet()));
+        var form = NormalForm.of(plan.fleet().cluster(), plan.fleet().inventory());
         if (history.applied().isEmpty()) {
             if (refused) {
                 return List.of();

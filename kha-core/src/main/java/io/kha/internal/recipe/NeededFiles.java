@@ -16,11 +16,10 @@ import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.ReleaseFile;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Retry;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -67,7 +66,7 @@ public final class NeededFiles {
     private static ReleaseFile file(Artifact artifact, Architecture architecture, Fleet fleet) {
         return artifact == Artifact.ETCD && EarlierEtcd.applies(fleet.cluster())
                 ? EarlierEtcd.file(fleet, architecture)
-                : ReleaseFile.of(fleet.cluster(), artifact, architecture).in(PlannedFleet.inventory(fleet));
+                : ReleaseFile.of(fleet.cluster(), artifact, architecture).in(fleet.inventory());
     }
 
     private static List<Host> needing(Artifact artifact, Fleet fleet) {
@@ -108,7 +107,7 @@ public final class NeededFiles {
 
     /** Refuses a plan that lacks a file, and warns of the files that it sends without a digest known beforehand. */
     public static List<Diagnostic> problems(Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops) {
-        var inventory = PlannedFleet.inventory(fleet);
+        var inventory = fleet.inventory();
         var artifacts = Stream.of(Artifact.values())
                 .filter(artifact -> inventory.downloaded().artifacts().contains(artifact.name()))
                 .toList();

@@ -12,7 +12,6 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -37,7 +36,7 @@ record NodeEffects(Draft plan, PlanHosts hosts) {
         if (names.isEmpty()) {
             return List.of();
         }
-        var fleet = PlannedFleet.advisory(plan.fleet());
+        var fleet = plan.fleet().advisory();
         var wanted = fleet.cluster().kubernetes();
         var running = VersionSkew.running(fleet).orElse(wanted);
         var nodes = ApiLists.nodes(fleet);

@@ -6,7 +6,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.drift.ConfigsRewritten;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.kha.internal.recipe.removal.HostReset;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Failures;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Recipe;
 import java.util.List;
 import java.util.Optional;

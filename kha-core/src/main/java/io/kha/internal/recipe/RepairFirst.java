@@ -24,8 +24,8 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Declaration;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InRestore;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
@@ -34,7 +34,6 @@ import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
-import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
 import java.util.ArrayDeque;
@@ -74,7 +73,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
         if (Trait.ENDS_RESTORE.isIn(plan.recipe())) {
             return List.of();
         }
-        var fleet = PlannedFleet.advisory(plan.fleet());
+        var fleet = plan.fleet().advisory();
         var again = Remedies.of("then apply ", Remedy.NEW_PLAN);
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             var member = EtcdMember.of(host, fleet);
@@ -109,7 +108,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
 
     /** While settings are postponed, a master joins with the former ones, but gets only the definition's files. */
     private Optional<Diagnostic> formerFile() {
-        if (!PlannedFleet.postpones(fleet, StepId.SETTINGS_CONTROL_PLANE.id())
+        if (!fleet.postpones(StepId.SETTINGS_CONTROL_PLANE.id())
                 || plan.steps().stream()
                         .noneMatch(step -> Trait.JOINS.isOf(step.id()) && !StepId.KUBEADM_JOIN.is(step))) {
             return Optional.empty();
@@ -133,7 +132,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
     /** A postponed step does not run its gates, and no other node may be drained before they have passed. */
     private Optional<Diagnostic> openGate() {
         return Drains.ALL.stream()
-                .filter(drain -> PlannedFleet.postpones(fleet, drain.id()))
+                .filter(drain -> fleet.postpones(drain.id()))
                 .flatMap(drain -> fleet.answering(fleet.cluster().hosts()).stream()
                         .filter(host ->
                                 !drain.openGates(fleet.seen(host), fleet).isEmpty()))

@@ -13,8 +13,7 @@ import io.kha.internal.model.PublicValues;
 import io.kha.internal.recipe.addons.Releases;
 import io.kha.internal.recipe.addons.Releases.ValueChange;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,8 +45,7 @@ final class ValueEdits {
                     .findFirst()
                     .ifPresent(place -> {
                         var changes = Known.orElse(
-                                () -> Releases.valueChanges(chart, PlannedFleet.advisory(fleet)),
-                                List.<ValueChange>of());
+                                () -> Releases.valueChanges(chart, fleet.advisory()), List.<ValueChange>of());
                         if (!changes.stream().allMatch(ValueChange::isHidden)) {
                             tell(changes, place.group(), chart, all);
                         }

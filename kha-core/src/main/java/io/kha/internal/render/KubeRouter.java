@@ -5,10 +5,9 @@ import io.kha.Cni;
 import io.kha.Kubeadm;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.SafeDefault;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.YamlTrees;
-import io.kha.step.Fleet;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,7 +32,7 @@ public final class KubeRouter {
     /** Whether the hosts can get the image. Those that get flannel from an archive or a private registry count as air-gapped. */
     public static boolean hasImage(Fleet fleet) {
         var cluster = fleet.cluster();
-        var files = PlannedFleet.inventory(fleet);
+        var files = fleet.inventory();
         if (cluster.network().policyImage().isPresent()
                 || isArchived(IMAGE, files)
                 || cluster.images().mirrors().containsKey("docker.io")) {

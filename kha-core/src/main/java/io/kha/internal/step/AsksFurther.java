@@ -1,7 +1,6 @@
 package io.kha.internal.step;
 
 import io.kha.Host;
-import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Map;

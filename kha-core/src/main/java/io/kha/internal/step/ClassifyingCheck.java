@@ -2,11 +2,10 @@ package io.kha.internal.step;
 
 import io.kha.Diagnostic;
 import io.kha.step.Check;
-import io.kha.step.Fleet;
 import java.util.List;
 
 /** A check that also tells the kind and the rank of its findings. */
-public interface ClassifyingCheck extends Check {
+public interface ClassifyingCheck extends BuiltInCheck {
     List<Finding> classified(Fleet fleet);
 
     @Override

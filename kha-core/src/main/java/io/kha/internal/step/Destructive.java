@@ -3,13 +3,11 @@ package io.kha.internal.step;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.PlannedStep;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import java.util.List;
 
 /** A step that can destroy something, and tells the plan what. */
-public interface Destructive extends Step {
+public interface Destructive extends BuiltInStep {
     /**
      * What the step destroys. Only asked if the step has something to do on the host. The answers are those from before the apply, without
      * the changes of earlier steps.

@@ -9,7 +9,6 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -83,8 +82,7 @@ public final class ErrorCodes {
             Fleet fleet, List<Host> hosts, ErrorCode otherwise, String what, Remedies remedies) {
         var wording = fleet.cluster().wording();
         var causes = hosts.stream()
-                .flatMap(
-                        host -> fleet instanceof PlannedFleet planned ? planned.trouble(host).stream() : Stream.empty())
+                .flatMap(host -> fleet.connectionError(host).stream())
                 .toList();
         if (causes.isEmpty()) {
             return remedies.isEmpty() ? otherwise.exception(what) : remedies.exception(otherwise, wording, what);
@@ -107,8 +105,7 @@ public final class ErrorCodes {
 
     /** Fails if something was not found while one of the hosts that may have it could not be asked. */
     public static void requireAnswers(Fleet fleet, List<Host> hosts, String what) {
-        if (fleet instanceof PlannedFleet read
-                && hosts.stream().anyMatch(host -> read.trouble(host).isPresent())) {
+        if (hosts.stream().anyMatch(host -> fleet.connectionError(host).isPresent())) {
             var silent = hosts.stream().filter(host -> !fleet.answers(host)).toList();
             var remedies = Remedy.REACH.on(silent).as("make these hosts reachable, then try again");
             throw lacking(fleet, hosts, ErrorCode.HOST_UNREACHABLE, what, remedies);

@@ -1,6 +1,5 @@
 package io.kha.internal.step;
 
-import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.function.Function;

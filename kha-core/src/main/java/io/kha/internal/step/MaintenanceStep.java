@@ -2,9 +2,7 @@ package io.kha.internal.step;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import java.util.List;
 
@@ -12,7 +10,7 @@ import java.util.List;
  * A step that few applies need. An apply leaves such a step out unless the plan shows it on some host, so that hosts do
  * not wait for each other in vain. A skipped step passes on none of its dependencies, so name every step that has to come before.
  */
-public interface MaintenanceStep extends Step {
+public interface MaintenanceStep extends BuiltInStep {
     /** Hosts of a rolling step: the first is changed alone, then so many of the others at once. */
     record Group(List<Host> hosts, int atOnce) {}
 

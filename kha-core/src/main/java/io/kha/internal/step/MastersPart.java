@@ -1,15 +1,13 @@
 package io.kha.internal.step;
 
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.List;
 
 /** The place at which masters take a step ahead of the other hosts. Only an {@link Agenda} has this id: plans and events show the step's. */
-public record MastersPart(Step whole) implements Step {
+public record MastersPart(Step whole) implements BuiltInStep {
     public static String idOf(String step) {
         return step + "@masters";
     }

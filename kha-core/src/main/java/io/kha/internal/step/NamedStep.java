@@ -3,7 +3,7 @@ package io.kha.internal.step;
 import io.kha.step.Step;
 
 /** A step that states its id and its title when it is made. */
-public abstract class NamedStep implements Step {
+public abstract class NamedStep implements BuiltInStep {
     private final String id;
     private final String title;
 

@@ -2,7 +2,6 @@ package io.kha.internal.step;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -51,7 +50,7 @@ public final class RepairWaits {
 
     /** Answers such a wait's requests for a step or a check. All namespaces share one list of pods. */
     public static UnaryOperator<String> answers(Fleet fleet) {
-        return path -> PlannedFleet.advisory(fleet)
+        return path -> fleet.advisory()
                 .seen(Fleet.API)
                 .get(new Read.Api(path.replaceFirst("/namespaces/[^/]+", "")))
                 .body();

@@ -5,7 +5,6 @@ import io.kha.ErrorCode;
 import io.kha.PlannedStep;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Diagnostics;
-import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
 import java.util.List;

@@ -3,8 +3,6 @@ package io.kha.internal.step;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.step.Check;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;

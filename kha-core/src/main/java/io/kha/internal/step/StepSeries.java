@@ -2,7 +2,6 @@ package io.kha.internal.step;
 
 import io.kha.Cluster;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Seen;

@@ -1,9 +1,7 @@
 package io.kha.internal.step;
 
-import io.kha.step.Step;
-
 /** For a record, which cannot extend {@link NamedStep}, and has its id as a component. */
-public interface StepWithId extends Step {
+public interface StepWithId extends BuiltInStep {
     StepId stepId();
 
     @Override

@@ -6,11 +6,12 @@ import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Programs;
+import io.kha.internal.step.BuiltInStep;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.testing.SimulatedFleet;
@@ -72,7 +73,8 @@ final class Bench {
         return new Lambda(id, reads, decision);
     }
 
-    private record Lambda(String id, List<Read<?>> reads, BiFunction<Seen, Fleet, Decision> decision) implements Step {
+    private record Lambda(String id, List<Read<?>> reads, BiFunction<Seen, Fleet, Decision> decision)
+            implements BuiltInStep {
         @Override
         public String title() {
             return id;

@@ -18,7 +18,6 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.fixtures.Plans;
 import io.kha.internal.document.PlanInternals;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -236,8 +235,8 @@ class SavedPlanTest {
     void aReadBeforeThePlanBindsIt_andAnAdvisoryOneDoesNot() {
         var step = on("m1", step("both", List.of(Read.text("/opt/a")), (seen, fleet) -> {
             var other = fleet.cluster().host("m2");
-            PlannedFleet.beforePlan(fleet).seen(other).text("/opt/binds");
-            PlannedFleet.advisory(fleet).seen(other).text("/opt/advises");
+            fleet.beforePlan().seen(other).text("/opt/binds");
+            fleet.advisory().seen(other).text("/opt/advises");
             return written(seen, "/opt/a", "x");
         }));
         var asksOther = on("m2", file("/opt/b", "y"));

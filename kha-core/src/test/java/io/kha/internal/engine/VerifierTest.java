@@ -8,13 +8,14 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.step.BuiltInCheck;
 import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.step.Check;
-import io.kha.step.Fleet;
 import io.kha.step.Recipe;
-import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +32,7 @@ class VerifierTest {
             Function<Cluster, Collection<Host>> places,
             Function<Scope, List<Read<?>>> asks,
             Function<Fleet, List<Diagnostic>> finds)
-            implements Check {
+            implements BuiltInCheck {
         @Override
         public Collection<Host> hosts(Cluster cluster) {
             return places.apply(cluster);

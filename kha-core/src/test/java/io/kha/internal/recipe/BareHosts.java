@@ -3,8 +3,8 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.step.Cells;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Recipe;
 import io.kha.step.Seen;
@@ -56,7 +56,7 @@ public final class BareHosts {
     }
 
     /** As in a plan, where nothing is made. */
-    private final class Bare implements PlannedFleet, Cells {
+    private final class Bare implements Fleet, Cells {
         private final Cluster cluster;
 
         Bare(Cluster cluster) {

@@ -13,7 +13,6 @@ import io.kha.fixtures.UsersStep;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Seen;

@@ -1,8 +1,7 @@
 package io.kha.scenarios.mistakes;
 
-import io.kha.Plan;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.StepSeries;
 import io.kha.k8s.KubernetesApi;
 import io.kha.step.Placement;
@@ -11,6 +10,7 @@ import io.kha.step.Step;
 import io.kha.testing.SimulatedFleet;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
@@ -63,15 +63,23 @@ enum Gap {
                 .toArray(Class<?>[]::new);
         InvocationHandler handler = (_, method, arguments) -> {
             // A chart's step compares its losses with the plan once more before Helm runs, so that goes too.
-            if (method.getName().equals("decide") && arguments[1] instanceof FleetCache run) {
-                run.runCache().put(Plan.class, Optional.empty());
+            if (method.getName().equals("decide") && arguments[1] instanceof Fleet fleet) {
+                arguments[1] = Proxy.newProxyInstance(
+                        Fleet.class.getClassLoader(),
+                        new Class<?>[] {Fleet.class},
+                        (_, asked, its) ->
+                                asked.getName().equals("appliedPlan") ? Optional.empty() : call(fleet, asked, its));
             }
-            try {
-                return method.getName().equals("losses") ? List.of() : method.invoke(step, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
+            return method.getName().equals("losses") ? List.of() : call(step, method, arguments);
         };
         return (Step) Proxy.newProxyInstance(Step.class.getClassLoader(), types, handler);
+    }
+
+    private static Object call(Object target, Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
     }
 }

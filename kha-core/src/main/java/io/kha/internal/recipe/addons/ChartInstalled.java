@@ -11,14 +11,12 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.FleetCache;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -52,8 +50,7 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
         ChartPorts.wasDue(chart, fleet); // to have it noted
         var decision = unchecked(seen, fleet);
         // A chart is postponed with its rendering, and checked by the plan that has both.
-        return decision instanceof Decision.Change
-                        && !PlannedFleet.postpones(fleet, StepId.CHART_RENDERED.ofAddon(chart.name()))
+        return decision instanceof Decision.Change && !fleet.postpones(StepId.CHART_RENDERED.ofAddon(chart.name()))
                 ? RefusedPods.refusal(chart, fleet)
                         .or(() -> NetworkChanges.refusal(chart, fleet))
                         .or(() -> refusal(fleet))
@@ -65,7 +62,7 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
     private Optional<Decision> refusal(Fleet fleet) {
         var rendering = Rendering.of(chart, Rendering.Mode.SERVER, fleet);
         var before = ChartState.upgraded(chart, fleet);
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         if (before.isEmpty()) {
             return stop(unnamed(fleet));
         }
@@ -78,7 +75,7 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
         return impossible(rendering.get(), now)
                 .or(() -> ChartKinds.refusal(rendering.get(), before.get(), now))
                 .or(() -> stop(Lists.concat(
-                        FleetCache.forRun(fleet, ChartInstalled.class, () -> unnamedOfAll(fleet)), unnamed(fleet))));
+                        fleet.cachedForRun(ChartInstalled.class, () -> unnamedOfAll(fleet)), unnamed(fleet))));
     }
 
     /** What the API would refuse now. A hook may delete or migrate it first, and then only Helm can tell. */
@@ -98,7 +95,7 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
 
     /** The first upgrade of an apply asks for all, so that one stop is enough. A chart that cannot tell yet does so in its turn. */
     private List<Loss> unnamedOfAll(Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var rendered = ChartState.due(now).stream()
                 .filter(each -> Rendering.of(each, Rendering.Mode.CLIENT, now).isPresent() && !restoring)
                 .toList();
@@ -109,8 +106,8 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
     }
 
     private List<Loss> unnamed(Fleet fleet) {
-        var losses = lost(PlannedFleet.advisory(fleet));
-        var named = FleetCache.applied(fleet).map(Plan::destroys).orElse(losses).stream()
+        var losses = lost(fleet.advisory());
+        var named = fleet.appliedPlan().map(Plan::destroys).orElse(losses).stream()
                 .map(it -> it.kind() + it.name())
                 .collect(Collectors.toSet());
         return losses.stream()
@@ -197,12 +194,12 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
                 .map(why -> "; kha cannot keep Helm from deleting what it cannot read, and " + why);
         var hooks = last.filter(one -> !one.is("deployed")).stream().flatMap(Revision::blockingHooks);
         var data = ChartState.upgraded(chart, fleet).or(() -> deployed).stream()
-                .flatMap(revision -> ChartLosses.spared(revision, PlannedFleet.advisory(fleet)));
-        var found = deployed.stream().flatMap(revision -> revision.objectsBeforeKha(PlannedFleet.advisory(fleet)));
+                .flatMap(revision -> ChartLosses.spared(revision, fleet.advisory()));
+        var found = deployed.stream().flatMap(revision -> revision.objectsBeforeKha(fleet.advisory()));
         var prepared = Lists.concat(Helm.objects("delete", hooks), Helm.objects("keep", data, found.toList()));
         var values = ChartState.deployed(revisions).isEmpty() ? ChartState.values(chart, fleet) : "";
         return Decision.change(
-                reason + unknown.orElse("") + details(PlannedFleet.advisory(fleet)) + values,
+                reason + unknown.orElse("") + details(fleet.advisory()) + values,
                 Lists.concat(prepared, installed(seen, fleet)));
     }
 

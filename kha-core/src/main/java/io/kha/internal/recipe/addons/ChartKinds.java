@@ -7,11 +7,9 @@ import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Settled;
-import io.kha.internal.step.FleetCache;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.util.List;
@@ -30,7 +28,7 @@ final class ChartKinds {
 
     /** Those that are missing, or that nobody else has written and no other release has. */
     private static List<CrdChange> own(Chart chart, Stream<JsonNode> definitions, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         return CrdChange.of(definitions, now.seen(Fleet.API)).stream()
                 .filter(it -> it.live().isMissingNode() || (isHelms(it.live()) && !isShared(it, chart, now)))
                 .toList();
@@ -67,8 +65,7 @@ final class ChartKinds {
     }
 
     private static boolean isShared(CrdChange crd, Chart chart, Fleet now) {
-        var releases = FleetCache.get(
-                now,
+        var releases = now.cached(
                 ChartKinds.class,
                 () -> Revision.in(now, Revision.ALL).stream()
                         .flatMap(revision -> revision.definitions().map(it -> Map.entry(it.name(), revision)))

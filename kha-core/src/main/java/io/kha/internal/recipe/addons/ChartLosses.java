@@ -7,9 +7,8 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +81,7 @@ final class ChartLosses {
             if (!going.isEmpty()
                     && rendering.filter(it -> it.mode() == Rendering.Mode.EARLY).isPresent()) {
                 // What moves into another chart may not be marked as kept yet.
-                var moving = FleetCache.get(now, Move.class, () -> Move.all(now)).stream()
+                var moving = now.cached(Move.class, () -> Move.all(now)).stream()
                         .map(Move::object)
                         .toList();
                 going.keySet().removeAll(ObjectName.among(going.keySet(), moving, now));

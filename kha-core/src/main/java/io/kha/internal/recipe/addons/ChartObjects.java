@@ -8,14 +8,12 @@ import io.kha.internal.objects.ObjectName;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -63,7 +61,7 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
 
     static Map<ObjectName, ObjectChanges> changes(Chart chart, Revision revision, Fleet now) {
         var key = List.of(ChartObjects.class, revision);
-        var all = FleetCache.get(now, key, () -> compared(chart, revision.byObject(), now));
+        var all = now.cached(key, () -> compared(chart, revision.byObject(), now));
         ObjectChanges.ask(all.values(), now.seen(Fleet.API));
         return all;
     }
@@ -89,7 +87,7 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
     static List<String> lines(Chart chart, Fleet fleet) {
         var lines = new ArrayList<String>();
         settled(chart, fleet).ifPresent(revision -> {
-            var now = PlannedFleet.advisory(fleet);
+            var now = fleet.advisory();
             surplus(chart, revision, now).forEach(object -> lines.add(object + " " + SURPLUS));
             byHand(chart, revision, now)
                     .forEach((object, fields) -> lines.add(object + " was changed by hand in " + Lists.few(fields)));
@@ -102,7 +100,7 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
         // A plan shows what an upgrade may leave, in custom resources and in Secrets. The chart's step names the
         // losses.
         boolean due = ChartState.upgraded(chart, fleet).isPresent();
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var api = now.seen(Fleet.API);
         var ops = new ArrayList<Op>();
         installed(fleet).ifPresent(revision -> {
@@ -130,7 +128,7 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
         var makes = new HashMap<Read<?>, Object>(Map.of(new Read.Api(changes.path()), Op.Unsettled.UNSETTLED));
         ChartReady.workloadLists().forEach(list -> makes.put(list, Op.Unsettled.UNSETTLED));
         var cell = new Cells.Cell<>(what, "as recorded in the Helm release", _ -> Secret.of(body));
-        var content = PlannedFleet.cells(fleet).content(cell, Content::of);
+        var content = fleet.cells().content(cell, Content::of);
         return new Op.Api(what, "PATCH", changes.path() + "?fieldManager=helm", changes.contentType(), content, makes);
     }
 

@@ -5,9 +5,8 @@ import io.kha.Diagnostic;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.network.TakenPorts;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +23,7 @@ public final class ChartPorts {
     /** Whether Helm had to run for a chart when this run first asked, which {@link ChartInstalled} does before Helm runs. */
     static boolean wasDue(Chart chart, Fleet fleet) {
         boolean due = ChartState.difference(chart, fleet).isPresent();
-        return FleetCache.forRun(fleet, new Due(chart.name()), () -> due);
+        return fleet.cachedForRun(new Due(chart.name()), () -> due);
     }
 
     private static Stream<Diagnostic> taken(Chart chart, Fleet fleet) {

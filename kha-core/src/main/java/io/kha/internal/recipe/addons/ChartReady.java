@@ -10,16 +10,15 @@ import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.RepairExcuse;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.ParseCache;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -63,7 +62,7 @@ final class ChartReady extends NamedStep {
 
     /** A plan takes a list for unknown after a wait for it, though the wait for one release changes nothing in another. */
     private static Workloads workloads(Fleet fleet, Read.Api list) {
-        var api = PlannedFleet.advisory(fleet).seen(Fleet.API);
+        var api = fleet.advisory().seen(Fleet.API);
         return ParseCache.get(api, List.of(Workloads.class, list), api.get(list), _ -> {
             var all = new LiveObjects(api).items(list);
             return new Workloads(

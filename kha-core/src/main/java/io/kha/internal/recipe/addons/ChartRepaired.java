@@ -9,12 +9,11 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -45,7 +44,7 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
 
     /** Empty if Helm has to run. A missing workload may be why other objects cannot be read. */
     private static List<ObjectName> missing(Chart chart, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         return ChartObjects.settled(chart, fleet)
                 .map(it -> Known.asked(() -> missing(it, now)).orElseGet(() -> ChartReady.missing(it, now)))
                 .orElse(List.of());
@@ -61,7 +60,7 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
 
     static List<String> lines(Chart chart, Fleet fleet) {
         var missing = missing(chart, fleet);
-        var served = ObjectName.paths(missing, PlannedFleet.advisory(fleet));
+        var served = ObjectName.paths(missing, fleet.advisory());
         return missing.stream()
                 .map(it -> served.containsKey(it)
                         ? Kinds.name(it.kind(), served.get(it).path()) + " is missing"
@@ -73,7 +72,7 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var missing = Helm.runsOn(seen.host(), fleet) ? missing(chart, fleet) : List.<ObjectName>of();
-        int served = ObjectName.paths(missing, PlannedFleet.advisory(fleet)).size();
+        int served = ObjectName.paths(missing, fleet.advisory()).size();
         // A rendering shows that the chart's own CRDs were made. The rest is left to the next plan, so that later
         // add-ons can bring theirs.
         if (missing.isEmpty()

@@ -9,12 +9,10 @@ import io.kha.internal.model.PublicValues;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.addons.Releases.ValueChange;
-import io.kha.internal.step.FleetCache;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
-import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,8 +38,7 @@ final class ChartState {
 
     /** The archive on this machine, or that of the folder; empty for a chart from a repository, unless a bundle has it. */
     static Optional<Content.Local> archive(Chart chart, Fleet fleet) {
-        return Optional.ofNullable(PlannedFleet.inventory(fleet).charts().get(chart.name()))
-                .map(it -> it.file());
+        return Optional.ofNullable(fleet.inventory().charts().get(chart.name())).map(it -> it.file());
     }
 
     /** The description that kha gives to a revision. Helm does not pass it on, so it also tells that nobody has made a later one. */
@@ -66,7 +63,7 @@ final class ChartState {
         if (chart.path().isEmpty()) {
             return chart.chart() + " " + chart.version();
         }
-        var archive = PlannedFleet.inventory(fleet).charts().get(chart.name());
+        var archive = fleet.inventory().charts().get(chart.name());
         return archive == null ? "" : archive.version();
     }
 
@@ -115,15 +112,12 @@ final class ChartState {
             reasons.add("the installation has not finished");
         }
         deployed(revisions)
-                .ifPresent(deployed -> reasons.addAll(FleetCache.get(
-                        fleet,
+                .ifPresent(deployed -> reasons.addAll(fleet.cached(
                         List.of(ChartState.class, deployed, withValues),
                         () -> changes(deployed, chart, fleet, withValues))));
         if (reasons.isEmpty()) {
-            reasons.addAll(FleetCache.get(
-                    fleet,
-                    List.of(ChartKinds.class, chart.name()),
-                    () -> ChartKinds.differences(chart, last.get(), fleet)));
+            reasons.addAll(fleet.cached(
+                    List.of(ChartKinds.class, chart.name()), () -> ChartKinds.differences(chart, last.get(), fleet)));
         }
         return Optional.of(String.join("; ", reasons)).filter(words -> !words.isEmpty());
     }

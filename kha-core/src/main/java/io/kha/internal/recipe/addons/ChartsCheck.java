@@ -13,10 +13,9 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Finding;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.util.Shown;
-import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,7 +35,7 @@ public final class ChartsCheck extends NamedCheck implements ClassifyingCheck {
 
     @Override
     public List<Finding> classified(Fleet fleet) {
-        askTogether(PlannedFleet.advisory(fleet));
+        askTogether(fleet.advisory());
         var findings = new ArrayList<Diagnostic>();
         var differences = new HashSet<Diagnostic>();
         for (var chart : Charts.of(fleet.cluster())) {
@@ -95,7 +94,7 @@ public final class ChartsCheck extends NamedCheck implements ClassifyingCheck {
 
     /** The objects that cannot be compared, such as a PVC that was made larger by hand. One that cannot be read must not hide the findings that tell why. */
     private static List<String> untold(Chart chart, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         try {
             var all = ChartObjects.settled(chart, fleet).map(it -> ChartObjects.changes(chart, it, now));
             return all.isEmpty() ? List.of() : ObjectChanges.untold(all.get(), Object::toString, now.seen(Fleet.API));

@@ -13,13 +13,11 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -70,8 +68,8 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
 
     /** The objects that go when a release is uninstalled, as the API has them. */
     static Map<ObjectName, JsonNode> going(Revision last, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
-        var moving = FleetCache.get(fleet, Move.class, () -> Move.all(fleet));
+        var now = fleet.advisory();
+        var moving = fleet.cached(Move.class, () -> Move.all(fleet));
         var staying =
                 Stream.concat(ChartLosses.spared(last, now), moving.stream().map(Move::object));
         var going = ObjectName.live(ObjectName.without(last.objects().toList(), staying.toList(), now), now);
@@ -83,9 +81,9 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
 
     @Override
     public Map<String, JsonNode> first(Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var first = new LinkedHashMap<String, JsonNode>();
-        if (!PlannedFleet.postpones(fleet, id()) && (Artifacts.sendsHelm(fleet.cluster()) || Helm.isThere(now))) {
+        if (!fleet.postpones(id()) && (Artifacts.sendsHelm(fleet.cluster()) || Helm.isThere(now))) {
             LiveObjects.together(dropped(now), last -> first(last, fleet)).forEach(first::putAll);
         }
         return first;
@@ -100,7 +98,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
                 .toList();
         var going = early.isEmpty() ? Map.<ObjectName, JsonNode>of() : going(last, fleet);
         var first = new LinkedHashMap<String, JsonNode>();
-        ObjectName.paths(early, PlannedFleet.advisory(fleet))
+        ObjectName.paths(early, fleet.advisory())
                 .forEach((object, read) -> first.compute(read.path(), (_, _) -> going.get(object)));
         return first;
     }
@@ -161,7 +159,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
      * does not answer, that is left to the first plan that can ask it.
      */
     static Decision asNow(Fleet fleet, Function<Fleet, Decision> decide) {
-        return Known.asked(() -> decide.apply(PlannedFleet.advisory(fleet))).orElse(Decision.satisfied());
+        return Known.asked(() -> decide.apply(fleet.advisory())).orElse(Decision.satisfied());
     }
 
     @Override

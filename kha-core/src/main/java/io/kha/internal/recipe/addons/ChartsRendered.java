@@ -2,11 +2,10 @@ package io.kha.internal.recipe.addons;
 
 import io.kha.internal.model.Charts;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -32,7 +31,7 @@ final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
         if (!Helm.runsOn(seen.host(), fleet)) {
             return Decision.satisfied();
         }
-        var now = inRestore ? fleet : PlannedFleet.advisory(fleet);
+        var now = inRestore ? fleet : fleet.advisory();
         var ops = new ArrayList<Op>();
         Move.rendering(now).map(mode -> inRestore ? Rendering.Mode.TRY : mode).ifPresent(mode -> {
             for (var chart : ChartState.due(now)) {

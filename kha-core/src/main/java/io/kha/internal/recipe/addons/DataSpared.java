@@ -6,14 +6,13 @@ import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -65,8 +64,7 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
                     "kha cannot tell which data would be deleted, because " + unreadable.get(),
                     "correct the chart and apply it first; or keep that add-on and purge nothing, or uninstall it with Helm");
         }
-        var stranded = LiveObjects.together(
-                ChartsRemoved.dropped(fleet), last -> stranded(last, PlannedFleet.advisory(fleet)));
+        var stranded = LiveObjects.together(ChartsRemoved.dropped(fleet), last -> stranded(last, fleet.advisory()));
         var later = new Content.Later("known when the charts are rendered");
         var ops = LiveObjects.together(
                 ChartsRemoved.dropped(fleet),
@@ -108,7 +106,7 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
 
     /** Helm fails at a kind that the API does not serve, unless its objects are marked too. Purged manifests take their CRDs before it runs. */
     private static Optional<Op> sparing(Revision last, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var objects = last.objects().filter(object -> !object.holdsData()).toList();
         var spared = new HashSet<>(ObjectName.live(objects, now).keySet());
         spared.removeAll(ChartsRemoved.going(last, fleet).keySet());

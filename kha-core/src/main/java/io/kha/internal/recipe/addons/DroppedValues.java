@@ -4,9 +4,9 @@ import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.objects.ObjectName;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
-import io.kha.step.Fleet;
 import java.util.List;
 
 /** The values that a release loses: secret ones, and all of them if its file has none. To drop other values is routine. */

@@ -8,12 +8,11 @@ import io.kha.internal.model.Charts;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
@@ -67,7 +66,7 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
     static Optional<Revision> deployed(List<Revision> revisions, Fleet fleet) {
         return ChartState.deployed(revisions)
                 .or(() -> Revision.last(revisions)
-                        .flatMap(last -> last.beforeKha(PlannedFleet.advisory(fleet)))
+                        .flatMap(last -> last.beforeKha(fleet.advisory()))
                         .filter(foreign -> foreign.is("deployed")));
     }
 
@@ -95,7 +94,7 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
             versions.computeIfAbsent(key, _ -> new ArrayList<>()).add(document);
             newest.put(key, object);
         }));
-        var live = ObjectName.live(newest.values(), PlannedFleet.advisory(fleet));
+        var live = ObjectName.live(newest.values(), fleet.advisory());
         live.values()
                 .removeIf(
                         it -> since == 0 && !Helm.release(it).equals(last.get().toString()));

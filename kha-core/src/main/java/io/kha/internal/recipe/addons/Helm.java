@@ -10,10 +10,9 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.step.Cells;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -88,9 +87,7 @@ final class Helm {
         var texts = all.stream().map(it -> "---\n" + ChartValues.json(it) + "\n");
         var cell = new Cells.Cell<>(file, what, _ -> "");
         return NeededOps.written(
-                file,
-                "0600",
-                PlannedFleet.cells(fleet).content(cell, _ -> form.apply(texts.collect(Collectors.joining()))));
+                file, "0600", fleet.cells().content(cell, _ -> form.apply(texts.collect(Collectors.joining()))));
     }
 
     /** The release that an object belongs to, as {@code namespace/name}; only the slash if there is none. */

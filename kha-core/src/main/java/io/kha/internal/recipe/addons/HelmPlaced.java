@@ -6,15 +6,14 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RunState;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -36,9 +35,7 @@ final class HelmPlaced extends NamedStep implements MaintenanceStep {
         var program = Read.file(Helm.PROGRAM);
         return !Artifacts.sendsHelm(scope.cluster())
                 ? List.of(program)
-                : Lists.concat(
-                        List.<Read<?>>of(program, Helm.RUN, Rendering.NAMES),
-                        Machine.reads(PlannedFleet.inventory(scope)));
+                : Lists.concat(List.<Read<?>>of(program, Helm.RUN, Rendering.NAMES), Machine.reads(scope.inventory()));
     }
 
     @Override
@@ -61,9 +58,7 @@ final class HelmPlaced extends NamedStep implements MaintenanceStep {
                 ? "the Helm binary is missing or differs"
                 : "Helm is still running from an interrupted apply";
         if (given) {
-            var helm = Machine.files(seen, PlannedFleet.inventory(fleet))
-                    .programs()
-                    .get(Charts.HELM);
+            var helm = Machine.files(seen, fleet.inventory()).programs().get(Charts.HELM);
             ops.addAll(NeededOps.file(seen, Helm.PROGRAM, "0755", Objects.requireNonNull(helm)));
         }
         return Decision.of(

@@ -4,12 +4,11 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -23,7 +22,7 @@ final class HelmRemoved extends FixedReadsStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var ops = NeededOps.removed(seen, Helm.PROGRAM);
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         if (!ops.isEmpty() && ControlPlane.existing(now).isPresent()) {
             // Throws if the plan cannot know the releases, and so does not uninstall them.
             if (Revision.in(now, Revision.ALL).stream().anyMatch(revision -> revision.isKept(now))) {

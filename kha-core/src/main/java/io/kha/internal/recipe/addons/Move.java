@@ -11,9 +11,8 @@ import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.objects.TakenOver;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -85,7 +84,7 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
 
     /** The moves that the renderings show. */
     static List<Move> all(Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var given = new LinkedHashMap<Chart, Map<ObjectName, JsonNode>>();
         for (var chart : rendering(now).isEmpty() ? List.<Chart>of() : ChartState.due(now)) {
             Rendering.of(chart, Rendering.Mode.CLIENT, fleet).ifPresent(found -> given.put(chart, found.objects()));

@@ -3,12 +3,11 @@ package io.kha.internal.recipe.addons;
 import io.kha.Chart;
 import io.kha.internal.model.Charts;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -36,7 +35,7 @@ final class ObjectsMoved extends FixedReadsStep implements MaintenanceStep {
         if (!Helm.runsOn(seen.host(), fleet)) {
             return Decision.satisfied();
         }
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var due = ChartState.due(inRestore ? fleet : now);
         var moves = Move.all(fleet);
         var unreadable = due.stream()

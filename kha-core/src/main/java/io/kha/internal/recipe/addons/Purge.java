@@ -13,15 +13,13 @@ import io.kha.internal.objects.ObjectName;
 import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.ApiManifests;
 import io.kha.internal.step.AllAddons;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.ParseCache;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -85,7 +83,7 @@ public final class Purge {
 
     /** The objects with data that are deleted with purged releases, each with its release's name. */
     static Map<ObjectName, String> ofCharts(Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var purged = new LinkedHashMap<ObjectName, String>();
         for (var last : ChartsRemoved.dropped(fleet)) {
             if (includes(last.name(), fleet)) {
@@ -178,15 +176,14 @@ public final class Purge {
         var cluster = fleet.cluster();
         var all = new ArrayList<Map.Entry<String, ObjectName>>();
         documents(fleet).forEach((addon, own) -> own.keySet().forEach(it -> all.add(Map.entry(addon, it))));
-        FoundAddons.objects(PlannedFleet.advisory(fleet).seen(Fleet.API))
+        FoundAddons.objects(fleet.advisory().seen(Fleet.API))
                 .filter(noted -> cluster.addons().kept().contains(noted.addon()))
                 .forEach(noted -> all.add(Map.entry(noted.addon(), noted.object())));
         return all;
     }
 
     static List<ObjectName> objects(Fleet fleet) {
-        return FleetCache.get(
-                fleet,
+        return fleet.cached(
                 Purge.class,
                 () -> manifests(fleet).stream().map(Map.Entry::getValue).toList());
     }

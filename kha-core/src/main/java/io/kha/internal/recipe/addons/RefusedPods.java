@@ -8,14 +8,13 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.hardening.PodAdmission;
 import io.kha.internal.remedy.Remedies;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class RefusedPods {
     private RefusedPods() {}
 
     private static PodAdmission admission(Fleet fleet) {
-        return FleetCache.forRun(fleet, PodAdmission.class, () -> new PodAdmission(fleet.cluster()));
+        return fleet.cachedForRun(PodAdmission.class, () -> new PodAdmission(fleet.cluster()));
     }
 
     /** Whether the definition lets a standard refuse pods in the chart's namespace. */

@@ -14,8 +14,8 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.Cells;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.ParseCache;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Gzip;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.LazySchemas;
@@ -23,7 +23,6 @@ import io.kha.internal.util.Lists;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlDocuments;
 import io.kha.internal.util.YamlTrees;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -203,7 +202,7 @@ final class Revision {
         var cell = new Cells.Cell<>(BASE + this, "the objects as they are", _ -> Secret.of(patch.toString()));
         return patch(
                 "record what the failed revision " + number() + " of the release " + name() + " has left",
-                PlannedFleet.cells(fleet).content(cell, Content::of),
+                fleet.cells().content(cell, Content::of),
                 fleet);
     }
 

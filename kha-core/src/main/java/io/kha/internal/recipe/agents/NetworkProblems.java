@@ -18,14 +18,13 @@ import io.kha.internal.recipe.state.KnownNetworks;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
@@ -79,8 +78,8 @@ public final class NetworkProblems {
         var cluster = fleet.cluster();
         return charts.stream()
                 .filter(chart -> NetworkChart.of(chart).orElse(null) == NetworkChart.CILIUM && isApplied(chart))
-                .filter(chart -> !chart.takesOver()
-                        && !Known.orElse(() -> Releases.isInstalled(chart, PlannedFleet.advisory(fleet)), false))
+                .filter(chart ->
+                        !chart.takesOver() && !Known.orElse(() -> Releases.isInstalled(chart, fleet.advisory()), false))
                 .flatMap(chart ->
                         NetworkValues.pools(NetworkChart.CILIUM, ChartValues.plain(chart, cluster)).values().stream())
                 .flatMap(pools -> pools.stream().flatMap(pool -> Ip.network(pool).stream()))

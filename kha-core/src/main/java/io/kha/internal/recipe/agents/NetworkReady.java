@@ -19,17 +19,15 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -107,7 +105,7 @@ public final class NetworkReady extends NamedStep {
 
     /** A node that is out for repair, or that the definition does not have, may be dead, and its pod with it. */
     static InternalOp.AwaitCondition withoutDeadNodes(InternalOp.AwaitCondition wait, Fleet fleet) {
-        var others = new HashMap<>(ApiLists.nodes(PlannedFleet.advisory(fleet)));
+        var others = new HashMap<>(ApiLists.nodes(fleet.advisory()));
         Where.nodes(fleet.cluster()).stream()
                 .filter(host -> !fleet.cluster().outForRepair().contains(host))
                 .forEach(host -> others.remove(host.name()));
@@ -119,7 +117,7 @@ public final class NetworkReady extends NamedStep {
     }
 
     private static List<InternalOp.AwaitCondition> waits(Fleet fleet) {
-        return FleetCache.forRun(fleet, NetworkReady.class, () -> waits(fleet.cluster())).stream()
+        return fleet.cachedForRun(NetworkReady.class, () -> waits(fleet.cluster())).stream()
                 .map(wait -> withoutDeadNodes(wait, fleet))
                 .toList();
     }

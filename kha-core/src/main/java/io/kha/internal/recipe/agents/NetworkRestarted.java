@@ -14,12 +14,11 @@ import io.kha.internal.recipe.agents.NetworkObjects.Item;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -52,7 +51,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
         if (!fleet.cluster().hosts().stream().allMatch(fleet::answers)) {
             return Decision.satisfied(); // a restart would stop at that host
         }
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var all = NetworkObjects.of(now);
         var names = all.stream().map(Item::name).toList();
         var objects = new LiveObjects(now.seen(Fleet.API));

@@ -20,16 +20,15 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.BuiltInStep;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +42,7 @@ import java.util.function.Supplier;
  *
  * @param prefix what the keys of Kubernetes' objects begin with
  */
-public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) implements Step {
+public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) implements BuiltInStep {
     /** What is to be done. */
     public enum Work {
         /** Asks the running member. */
@@ -164,7 +163,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                     "--entrypoint=",
                     "--volume=" + path + ":" + path,
                     "--workdir=" + path,
-                    new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).imageInUse(seen));
+                    new EtcdContainer(cluster, seen.host(), fleet.inventory()).imageInUse(seen));
         }
         // A stale definition may not know that kha has sent etcd.
         return List.of(

@@ -4,8 +4,7 @@ import io.kha.Secret;
 import io.kha.internal.definition.Edits;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.identity.History;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -39,7 +38,7 @@ public final class SavedHistory {
         var earlier = in(contents).entries().stream()
                 .filter(entry -> !Instant.parse(entry.began()).isAfter(contents.taken()))
                 .toList();
-        var now = NormalForm.of(fleet.cluster(), PlannedFleet.inventory(fleet));
+        var now = NormalForm.of(fleet.cluster(), fleet.inventory());
         for (var entry : earlier) {
             if (!canCompare(entry.form(), now, keys)
                     || Edits.between(entry.form(), now).stream()

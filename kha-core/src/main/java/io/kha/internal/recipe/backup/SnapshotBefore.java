@@ -33,17 +33,16 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
@@ -198,7 +197,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
 
     /** A second snapshot never makes a plan stale that was made with only one. */
     private boolean isApproved(Host master, Fleet fleet) {
-        return !(fleet instanceof PlannedFleet planned && planned.leavesOut(id(), master));
+        return !fleet.leavesOut(id(), master);
     }
 
     @Override
@@ -278,7 +277,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
 
     /** The master whose own member has the best data. Under an alarm, the longest log may be a corrupt member's. */
     private static Optional<Host> survivor(List<Host> masters, Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var sound = SurvivingMembers.of(fleet).stream()
                 .filter(EtcdAlarms.of(fleet)::isSound)
                 .toList();
@@ -304,7 +303,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
         var about = SavedEtcd.withVersion(BackupContents.withoutKeys(seen, fleet), status)
                 .about();
         keys(seen, fleet.cluster()).forEach(about.putArray("keys")::add);
-        Known.orEmpty(() -> RotationNote.of(PlannedFleet.advisory(fleet)))
+        Known.orEmpty(() -> RotationNote.of(fleet.advisory()))
                 .ifPresent(note -> note.keys()
                         .forEach(key -> about.withArray(BackupContents.ROTATED).add(key.name())));
         return about.toString();
@@ -354,19 +353,17 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                     "--volume=" + PkiFiles.FOLDER + ":" + PkiFiles.FOLDER + ":ro",
                     "--volume=/var/lib/kha:/var/lib/kha",
                     "--entrypoint=etcdctl",
-                    new EtcdContainer(cluster, source, PlannedFleet.inventory(fleet)).imageInUse(fleet.seen(source)));
+                    new EtcdContainer(cluster, source, fleet.inventory()).imageInUse(fleet.seen(source)));
         }
         if (!cluster.etcd().isStacked()) {
-            var sent = Machine.files(seen, PlannedFleet.inventory(fleet))
-                    .programs()
-                    .get("etcdctl");
+            var sent = Machine.files(seen, fleet.inventory()).programs().get("etcdctl");
             if (sent != null) {
                 ops.addAll(NeededOps.file(seen, EtcdProgram.path("etcdctl", true), "0755", sent));
             } else if (!Distribution.of(seen).has(seen, "etcd-client")) {
                 ops.add(Distribution.of(seen).install(List.of("etcd-client")));
             }
         }
-        return Etcdctl.of(cluster, PlannedFleet.inventory(fleet)).program();
+        return Etcdctl.of(cluster, fleet.inventory()).program();
     }
 
     /** What goes once the new snapshot is whole. Further attempts at one operation replace each other, so they push out neither its first snapshot nor all others. */

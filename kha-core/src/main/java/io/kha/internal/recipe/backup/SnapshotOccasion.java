@@ -13,11 +13,10 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
@@ -123,13 +122,12 @@ public interface SnapshotOccasion {
         private static Optional<String> otherEtcd(Seen member, Fleet fleet) {
             var cluster = fleet.cluster();
             if (Runtimes.runsEtcd(cluster)) {
-                var container = new EtcdContainer(cluster, member.host(), PlannedFleet.inventory(fleet));
+                var container = new EtcdContainer(cluster, member.host(), fleet.inventory());
                 return Optional.of(container.image(member))
                         .filter(image -> !image.equals(container.imageInUse(member)));
             }
-            return Optional.ofNullable(Machine.files(member, PlannedFleet.inventory(fleet))
-                            .programs()
-                            .get("etcd"))
+            return Optional.ofNullable(
+                            Machine.files(member, fleet.inventory()).programs().get("etcd"))
                     .map(Content::sha256)
                     .filter(sent -> !sent.equals(member.get(ETCD).sha256()));
         }

@@ -11,9 +11,8 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.SnapshotUnits;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -139,7 +138,7 @@ public final class TimerFiles {
 
     /** What is lost with these directories. An empty one is no loss. */
     static List<Loss> losses(String step, Host host, List<String> deleted, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(host); // the timer adds snapshots by itself
+        var now = fleet.advisory().seen(host); // the timer adds snapshots by itself
         var folders = deleted.stream()
                 .filter(folder ->
                         !Known.asked(() -> SnapshotName.isEmpty(now, folder)).orElse(false))
@@ -163,7 +162,7 @@ public final class TimerFiles {
             return List.of();
         }
         // The line names the new keys, so that a step that is repeated does not count the rotation twice.
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var master = now.seen(
                 ControlPlane.existing(now).orElse(fleet.cluster().masters().getFirst()));
         var keys = Stream.concat(Stream.of(CaFiles.values()).map(CaFiles::key), Stream.of(PkiFiles.TOKEN_KEY))

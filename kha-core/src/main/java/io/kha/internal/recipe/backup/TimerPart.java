@@ -2,10 +2,10 @@ package io.kha.internal.recipe.backup;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StatusPart;
 import io.kha.internal.step.StatusValues;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.kha.internal.recipe.base;
 
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.Lifetimes;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.base;
 
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 
 /** The refusal to turn a systemd unit into a container. Both would use the same ports. */
 public final class ModeChange {

@@ -4,16 +4,16 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.BuiltInCheck;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
-import io.kha.step.Check;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
+import io.kha.internal.step.Scope;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.function.Function;
 
 /** A check that states its id and its hosts when it is made, and puts the id on its findings. */
-public abstract class NamedCheck implements Check {
+public abstract class NamedCheck implements BuiltInCheck {
     private final String id;
     private final Function<Cluster, List<Host>> hosts;
     private final Function<Scope, List<Read<?>>> reads;

@@ -9,13 +9,12 @@ import io.kha.internal.render.FeatureGates;
 import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
@@ -65,7 +64,7 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
         var reads = new ArrayList<Read<?>>(
                 List.of(Read.text(program.unitPath()), Read.text(UnitFiles.flagFile(program, scope.cluster()))));
         if (scope.cluster().programs() instanceof Programs.Present) {
-            reads.add(read(ProgramsPlaced.path(program, scope.cluster(), PlannedFleet.inventory(scope)), List.of()));
+            reads.add(read(ProgramsPlaced.path(program, scope.cluster(), scope.inventory()), List.of()));
         }
         return reads;
     }
@@ -73,7 +72,7 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var path = ProgramsPlaced.path(program, seen, cluster, PlannedFleet.inventory(fleet));
+        var path = ProgramsPlaced.path(program, seen, cluster, fleet.inventory());
         var flags = program.flags(cluster, seen.host(), NodeFlags.Found.NOTHING).entrySet().stream()
                 .filter(flag ->
                         !Set.of("cgroup-driver", "resolv-conf").contains(flag.getKey())) // these come from the host

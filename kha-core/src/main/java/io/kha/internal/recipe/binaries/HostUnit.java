@@ -20,13 +20,12 @@ import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.Fingerprints;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -65,15 +64,15 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                         program == UnitProgram.CONTROLLER_MANAGER
                                 ? RotationNote.withSigner(fleet.seen(host), fleet)
                                 : fleet.cluster(),
-                        PlannedFleet.inventory(fleet)))
+                        fleet.inventory()))
                 .toList();
     }
 
     public static List<Read<?>> reads(List<UnitProgram> programs, Scope scope) {
         return programs.stream()
                 .filter(program -> runs(program, scope.cluster()))
-                .flatMap(program -> new HostUnit(program, scope.host(), scope.cluster(), PlannedFleet.inventory(scope))
-                        .reads().stream())
+                .flatMap(program ->
+                        new HostUnit(program, scope.host(), scope.cluster(), scope.inventory()).reads().stream())
                 .toList();
     }
 

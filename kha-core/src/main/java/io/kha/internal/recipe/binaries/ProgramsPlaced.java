@@ -14,14 +14,13 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -86,8 +85,8 @@ public final class ProgramsPlaced extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(OsRelease.READS);
-        reads.addAll(Machine.reads(PlannedFleet.inventory(scope)));
-        Machine.choices(PlannedFleet.inventory(scope))
+        reads.addAll(Machine.reads(scope.inventory()));
+        Machine.choices(scope.inventory())
                 .flatMap(files -> places(scope.host(), scope.cluster(), files).values().stream())
                 .distinct()
                 .forEach(path -> reads.add(Read.file(path)));
@@ -130,7 +129,7 @@ public final class ProgramsPlaced extends NamedStep {
                             .orAfter(", ", "or let kha send them: ", Remedy.PROGRAMS_FOLDER));
         }
         var ops = new ArrayList<Op>();
-        var files = Machine.files(seen, PlannedFleet.inventory(fleet));
+        var files = Machine.files(seen, fleet.inventory());
         var places = places(seen.host(), cluster, files);
         UnitProgram.NODE.stream()
                 .filter(program -> Pending.heldVersion(program, seen, cluster).isPresent())

@@ -2,9 +2,9 @@ package io.kha.internal.recipe.binaries;
 
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.nio.file.Path;
 import java.time.Duration;

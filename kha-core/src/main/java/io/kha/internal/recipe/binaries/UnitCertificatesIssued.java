@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.binaries;
 
 import io.kha.internal.recipe.pki.LeafFiles;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;

@@ -3,12 +3,11 @@ package io.kha.internal.recipe.binaries;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -45,7 +44,7 @@ public record UnitsStarted(StepId stepId, String title, List<UnitProgram> progra
         var ops = new ArrayList<Op>();
         older.forEach(unit -> ops.add(new Op.Unit(unit.program().unit(), Op.Unit.Action.START))); // upgraded in turn
         var others = off.stream().filter(unit -> !older.contains(unit)).toList();
-        if (PlannedFleet.leavesEdits(fleet, seen.host())) {
+        if (fleet.leavesEdits(seen.host())) {
             others.forEach(unit -> ops.addAll(unit.startAsItIs(seen)));
         } else {
             ops.addAll(HostUnit.ops(others, seen, known));

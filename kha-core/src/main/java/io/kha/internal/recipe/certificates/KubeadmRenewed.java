@@ -24,14 +24,13 @@ import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.Deferred;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
@@ -127,8 +126,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
                 .or(seen, end.map(time -> "a certificate expires on " + LocalDate.ofInstant(time, ZoneOffset.UTC)))
                 .or(() -> unrepaired.equals(Unrepaired.NONE) // only a renewal restarts for a file's time
                         ? Optional.empty()
-                        : StaleProcesses.of(PlannedFleet.advisory(fleet).seen(seen.host()))
-                                .what());
+                        : StaleProcesses.of(fleet.advisory().seen(seen.host())).what());
         return reason.map(it -> renewal(it, seen, fleet)).orElseGet(Decision::satisfied);
     }
 
@@ -149,14 +147,14 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         cluster.masters().stream()
                 .filter(master -> unrepaired.stops(master, fleet)
                         || DiskFault.isOn(master, fleet)
-                        || PlannedFleet.postpones(fleet, Deferred.on(id(), master)))
+                        || fleet.postpones(Deferred.on(id(), master)))
                 .forEach(master -> ops.remove(Apiservers.awaitReady(master, cluster)));
         return Decision.change(reason, ops);
     }
 
     /** The release of a master's control plane. Its kubeadm is of that release or the next, which still has the same command. */
     static Release running(Seen master, Fleet fleet) {
-        var seen = PlannedFleet.advisory(fleet).seen(master.host());
+        var seen = fleet.advisory().seen(master.host());
         return Known.orEmpty(() -> Pending.manifestVersion(seen, fleet.cluster()))
                 .flatMap(KubeletSkew::version)
                 .map(Release::new)
@@ -165,10 +163,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
 
     static boolean keepsSuperAdmin(Seen master, Fleet fleet) {
         return new MountedKubeconfigs(master, fleet).keepsSuperAdmin()
-                && !PlannedFleet.advisory(fleet)
-                        .seen(master.host())
-                        .get(SUPER_ADMIN)
-                        .isEmpty();
+                && !fleet.advisory().seen(master.host()).get(SUPER_ADMIN).isEmpty();
     }
 
     private static Stream<Read.Certificates> certificates(Cluster cluster) {
@@ -194,7 +189,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         if (unknown.why() != UnknownRead.Why.UNSETTLED) {
             return MaintenanceStep.super.bound(seen, fleet, unknown);
         }
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         return Roles.isMaster(now)
                         && dueEnd(now, fleet).filter(fleet.now()::isBefore).isPresent()
                 ? renewal("earlier steps may leave a certificate that expires soon", seen, fleet)

@@ -11,15 +11,14 @@ import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
@@ -110,7 +109,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        boolean staysBare = renewing || PlannedFleet.postpones(fleet, StepId.KUBEADM_JOIN_CONTROL_PLANE.id());
+        boolean staysBare = renewing || fleet.postpones(StepId.KUBEADM_JOIN_CONTROL_PLANE.id());
         if (fleet.cluster().kubeadm().kubectlUsers().isEmpty() || (staysBare && !Roles.isMaster(seen))) {
             return Decision.satisfied();
         }
@@ -220,7 +219,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
     /** The homes of the users whom this plan concerns. */
     private List<UserHome> homes(Seen seen, Fleet fleet, KubeconfigFields ours) {
         return fleet.cluster().kubeadm().kubectlUsers().stream()
-                .filter(user -> !PlannedFleet.omits(fleet, "kubectlUsers." + user, seen.host()))
+                .filter(user -> !fleet.omits("kubectlUsers." + user, seen.host()))
                 .map(user -> UserHome.of(user, seen))
                 .filter(home -> !home.isLink())
                 .filter(home ->

@@ -9,7 +9,7 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Finding;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

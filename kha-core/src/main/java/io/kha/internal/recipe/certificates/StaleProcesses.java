@@ -2,7 +2,7 @@ package io.kha.internal.recipe.certificates;
 
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.render.Templates;
-import io.kha.step.Scope;
+import io.kha.internal.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;

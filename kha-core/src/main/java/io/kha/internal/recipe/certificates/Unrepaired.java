@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.certificates;
 
 import io.kha.Host;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Step;
 import java.util.List;
 

@@ -13,9 +13,8 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.step.Cells.Cell;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.StepId;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
@@ -68,16 +67,14 @@ record UserCredentials(Secret admin, Seen master, Fleet fleet, boolean renewing,
                 "kubeconfig/" + user + "@" + master.host(),
                 "a new certificate",
                 making -> PersonalKubeconfig.reissued(admin, List.of(ADMINISTRATORS), master, fleet.cluster(), making));
-        return PlannedFleet.cells(fleet).content(cell, fresh -> Content.of(Secret.of(edit.apply(fresh.revealText()))));
+        return fleet.cells().content(cell, fresh -> Content.of(Secret.of(edit.apply(fresh.revealText()))));
     }
 
     /** A first kubeconfig need not wait for the group's binding, which the same apply creates. A copy that works does. */
     private boolean isPersonal(KubeconfigFields theirs) {
         return signer().isPresent()
                 && (PersonalKubeconfig.isBound(admin)
-                        || (theirs.lines().isEmpty()
-                                && bindingFollows
-                                && !PlannedFleet.postpones(fleet, StepId.RBAC_ADMINS.id()))
+                        || (theirs.lines().isEmpty() && bindingFollows && !fleet.postpones(StepId.RBAC_ADMINS.id()))
                         || certificate(theirs)
                                 .filter(UserCredentials::isInGroup)
                                 .isPresent()
@@ -91,9 +88,8 @@ record UserCredentials(Secret admin, Seen master, Fleet fleet, boolean renewing,
     /** The API may have been down when the plan was made. */
     private boolean hasBinding() {
         var binding = new Read.Api(PersonalKubeconfig.binding(fleet.cluster()));
-        return !(fleet instanceof PlannedFleet it && it.leavesOut(StepId.KUBEADM_KUBECTL_USERS.id(), master.host()))
-                && Known.asked(() -> ApiLists.object(PlannedFleet.advisory(fleet), binding)
-                                .isPresent())
+        return !fleet.leavesOut(StepId.KUBEADM_KUBECTL_USERS.id(), master.host())
+                && Known.asked(() -> ApiLists.object(fleet.advisory(), binding).isPresent())
                         .orElse(false);
     }
 

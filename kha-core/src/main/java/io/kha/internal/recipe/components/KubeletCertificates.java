@@ -9,9 +9,8 @@ import io.kha.internal.pki.Profile;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.step.Cells;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.util.List;
@@ -51,7 +50,7 @@ public final class KubeletCertificates {
         return NeededOps.written(
                 path,
                 "0600",
-                PlannedFleet.cells(fleet)
+                fleet.cells()
                         .content(
                                 cell,
                                 leaf -> Content.of(Secret.of(

@@ -12,11 +12,10 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -66,7 +65,7 @@ public final class ServingCertificate {
 
     /** Whether a host is a node now, and has a configuration without the file. A node that the plan only makes gets the right one. */
     public static boolean isUnused(Host host, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(host);
+        var now = fleet.advisory().seen(host);
         return Roles.isNode(now) && now.get(CONFIG).exists() && !isConfigured(now);
     }
 
@@ -79,7 +78,7 @@ public final class ServingCertificate {
 
     /** Whether a master's apiserver checks the certificates of kubelets now. */
     public static boolean isChecked(Host master, Fleet fleet) {
-        return PlannedFleet.advisory(fleet)
+        return fleet.advisory()
                 .seen(master)
                 .text(Apiservers.MANIFEST.path())
                 .contains("--" + KubeletServing.FLAG + "=");
@@ -87,7 +86,7 @@ public final class ServingCertificate {
 
     /** Whether a host is a master now, and has an apiserver that does not. */
     public static boolean isUnchecked(Host master, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(master);
+        var now = fleet.advisory().seen(master);
         return Roles.isMaster(now) && now.get(Apiservers.MANIFEST).exists() && !isChecked(master, fleet);
     }
 
@@ -134,7 +133,7 @@ public final class ServingCertificate {
 
     /** Apiservers ask a kubelet at its former address until it has reported the new one. An address that the host has lost may be another's. */
     private static List<String> inUse(Seen seen, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         return ADDRESSES
                 .matcher(now.text(FLAGS))
                 .results()

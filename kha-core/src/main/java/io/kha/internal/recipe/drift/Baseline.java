@@ -11,9 +11,8 @@ import io.kha.internal.recipe.settings.SettingsRecovered;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.YamlTrees;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.Map;
 import java.util.Optional;
@@ -62,8 +61,8 @@ record Baseline(
     /** A document of {@code kubeadm init} for the definition. */
     static JsonNode document(String kind, Fleet fleet) {
         var cluster = fleet.cluster();
-        return FleetCache.get(
-                        fleet,
+        return fleet
+                .cached(
                         Baseline.class,
                         () -> YamlTrees.read(
                                 KubeadmDocuments.init(cluster, cluster.masters().getFirst(), "")))

@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.drift;
 
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;

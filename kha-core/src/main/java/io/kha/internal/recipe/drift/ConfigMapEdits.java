@@ -13,9 +13,8 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmValidity;
 import io.kha.internal.render.Patches;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 import java.util.Optional;
@@ -96,8 +95,7 @@ final class ConfigMapEdits {
 
     /** The kubeconfig beside kube-proxy's fields, if it has more than kubeadm gives it. Its server is always the endpoint. */
     static List<Edit> ofKubeconfig(Fleet fleet) {
-        return Baseline.document(
-                        () -> ApiLists.value(PlannedFleet.advisory(fleet), FoundCluster.KUBE_PROXY, KUBECONFIG))
+        return Baseline.document(() -> ApiLists.value(fleet.advisory(), FoundCluster.KUBE_PROXY, KUBECONFIG))
                 .filter(stored -> NodeFiles.fieldSettings(stored).values().entrySet().stream()
                         .anyMatch(it -> !it.getKey().equals("clusters/0/cluster/server")
                                 && !KUBEADMS_VALUES.contains(it.getValue())))

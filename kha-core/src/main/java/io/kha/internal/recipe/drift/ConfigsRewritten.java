@@ -12,15 +12,14 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Engine;
@@ -105,9 +104,9 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         var ops = new ArrayList<Op>();
-        if (lacksContainerd(now, cluster) || lacksBoth(now, PlannedFleet.advisory(fleet))) {
+        if (lacksContainerd(now, cluster) || lacksBoth(now, fleet.advisory())) {
             ops.addAll(NeededOps.text(seen, Notes.CONTAINERD_RESTART, ""));
             ops.addAll(NeededOps.text(seen, TOML, ContainerdFile.first(!hasDriver(seen, "cgroupfs"), seen, fleet)));
         }

@@ -10,12 +10,10 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.FleetCache;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
-import io.kha.step.Fleet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,12 +62,10 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
 
     /** Tells the definition's own value of a flag or field, which a merge would replace. */
     private Optional<String> defined(Fleet fleet) {
-        var definition = FleetCache.get(
-                fleet,
+        var definition = fleet.cached(
                 Edit.class,
-                () -> SecretRule.maskedTree(
-                        Documents.first(NormalForm.of(fleet.cluster(), PlannedFleet.inventory(fleet))
-                                .yaml())));
+                () -> SecretRule.maskedTree(Documents.first(
+                        NormalForm.of(fleet.cluster(), fleet.inventory()).yaml())));
         var key = key();
         var kept = keptBy.orElseThrow();
         while (!kept.has(key) && kept.isObject() && kept.size() == 1) {

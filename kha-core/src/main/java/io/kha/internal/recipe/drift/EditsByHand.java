@@ -17,13 +17,11 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
-import io.kha.internal.step.FleetCache;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -115,11 +113,11 @@ final class EditsByHand implements Comparison {
 
     /** The edits of one file on all nodes. */
     static Map<String, List<Edit>> byHost(String path, Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var programs = Patches.TARGETS.stream()
                 .filter(it -> Apiservers.manifest(it).path().equals(path))
                 .toList();
-        return FleetCache.get(fleet, List.of(EditsByHand.class, path), () -> {
+        return fleet.cached(List.of(EditsByHand.class, path), () -> {
             var all = new TreeMap<String, List<Edit>>();
             for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
                 var seen = fleet.seen(node);

@@ -19,14 +19,13 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -36,15 +35,15 @@ import java.util.stream.Stream;
 /** Keeps work that needs running nodes from being planned on nodes that have lost their files. */
 public final class FilesFirst {
     private static final Unrepaired LOST =
-            (host, fleet) -> Known.asked(() -> lost(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()))
+            (host, fleet) -> Known.asked(() -> lost(fleet.advisory().seen(host), fleet.cluster()))
                     .orElse(List.of());
 
     /** A renewal restarts the control plane, which would not come back without a certificate or a kubeconfig either. */
     public static final Unrepaired FOR_RENEWAL = (host, fleet) -> Lists.concat(
             LOST.files(host, fleet),
-            Known.orElse(() -> lostCredentials(host, PlannedFleet.advisory(fleet)), List.<String>of()),
+            Known.orElse(() -> lostCredentials(host, fleet.advisory()), List.<String>of()),
             lostRuntimeConfig(host, fleet),
-            Known.orElse(() -> lostUnit(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()), List.<String>of()));
+            Known.orElse(() -> lostUnit(fleet.advisory().seen(host), fleet.cluster()), List.<String>of()));
 
     private FilesFirst() {}
 
@@ -173,7 +172,7 @@ public final class FilesFirst {
     }
 
     private static List<String> lostRuntimeConfig(Host host, Fleet fleet) {
-        var seen = PlannedFleet.advisory(fleet).seen(host);
+        var seen = fleet.advisory().seen(host);
         return Known.asked(() -> ConfigsRewritten.lacksContainerd(seen, fleet.cluster()))
                         .orElse(false)
                 ? List.of(ContainerdConfig.PATH)

@@ -35,17 +35,16 @@ import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Engine;
@@ -85,7 +84,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
 
     /** Without those that other steps write. */
     private List<NodeFile> lost(Seen seen, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         var lost = LostFiles.on(now, fleet.cluster());
         LiveObjects.ask(lost.stream().map(file -> Read.file(file.path())).toList(), now);
         return lost.stream()
@@ -103,7 +102,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         if (lost.isEmpty()) {
             return Decision.satisfied();
         }
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var ops = new ArrayList<>(List.of(NodeBack.AWAITED.begin()));
         var phases = new LinkedHashSet<String>();
         for (var file : lost) {
@@ -303,7 +302,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
 
     private static Optional<String> otherConfig(Fleet fleet) {
         return fleet.answering(Where.nodes(fleet.cluster())).stream()
-                .map(PlannedFleet.advisory(fleet)::seen)
+                .map(fleet.advisory()::seen)
                 .filter(node ->
                         Roles.isNode(node) && LostFiles.listed(node, "whole").contains(NodeFile.CONFIG))
                 .map(node -> node.text(NodeFile.CONFIG))
@@ -322,7 +321,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                         NeededOps.written(
                                 path,
                                 mode,
-                                Content.of(new BorrowedConfig(seen, PlannedFleet.advisory(fleet), !restoring)
+                                Content.of(new BorrowedConfig(seen, fleet.advisory(), !restoring)
                                         .from(otherConfig(fleet)))));
             case NodeFile.FLAGS -> List.of(NeededOps.written(path, mode, Content.of(flags(seen, cluster))));
             case NodeFile.CA -> List.of(NeededOps.written(path, mode, CaFiles.CLUSTER.trusted(fleet)));

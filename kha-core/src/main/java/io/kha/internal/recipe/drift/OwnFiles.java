@@ -34,17 +34,15 @@ import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.render.UnitFiles;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Harmless;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Content;
@@ -134,16 +132,14 @@ record OwnFiles(Recipe recipe) implements Comparison {
 
     /** The last apply, if it has given the host this definition's files. Otherwise a difference is only pending work. */
     static Optional<History.Entry> applied(Seen seen, Fleet fleet) {
-        return FleetCache.get(
-                        fleet,
+        return fleet.cached(
                         OwnFiles.class,
                         () -> History.of(fleet)
                                 .newest()
                                 .filter(last -> last.ended()
                                         && related(last.form().yaml())
-                                                .equals(related(
-                                                        NormalForm.of(fleet.cluster(), PlannedFleet.inventory(fleet))
-                                                                .yaml()))))
+                                                .equals(related(NormalForm.of(fleet.cluster(), fleet.inventory())
+                                                        .yaml()))))
                 .filter(last -> !last.absent().contains(seen.host().name()));
     }
 
@@ -207,8 +203,7 @@ record OwnFiles(Recipe recipe) implements Comparison {
 
     /** Whether most hosts with a file differ in the same line, as when another version of kha wrote it. */
     private boolean isUsual(String path, String difference, Fleet fleet) {
-        var counts = FleetCache.get(
-                fleet,
+        var counts = fleet.cached(
                 List.of(OwnFiles.class, path),
                 () -> fleet.answering(DriftCheck.checked(fleet.cluster())).stream()
                         .map(fleet::seen)
@@ -225,7 +220,7 @@ record OwnFiles(Recipe recipe) implements Comparison {
                 .forEach(unit -> files.putAll(Optional.of(unit.written(seen))
                         .filter(texts -> !texts.isEmpty())
                         .or(() -> Known.orEmpty(() -> applied(seen, fleet)
-                                .flatMap(last -> FleetCache.get(fleet, last, () -> earlier(last, fleet.cluster())))
+                                .flatMap(last -> fleet.cached(last, () -> earlier(last, fleet.cluster())))
                                 .map(was -> new HostUnit(unit.program(), unit.host(), was, unit.inventory())
                                         .written(seen))))
                         .orElse(Map.of())));

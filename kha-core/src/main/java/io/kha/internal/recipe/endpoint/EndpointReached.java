@@ -9,10 +9,9 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
-import io.kha.step.Fleet;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -85,7 +84,7 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
                 && system.services().isEmpty();
         var remedy = Remedies.of("first set up the load balancer, or correct the endpoint's address and port");
         var target = "the new endpoint " + endpoint.hostPort();
-        return Known.asked(() -> PlannedFleet.advisory(fleet).seen(host).get(connecting(cluster, address)))
+        return Known.asked(() -> fleet.advisory().seen(host).get(connecting(cluster, address)))
                 .filter(answer -> !answer.ok())
                 .map(answer -> sure
                         ? Reported.error(fleet, host.name(), "nothing listens at " + target, remedy)

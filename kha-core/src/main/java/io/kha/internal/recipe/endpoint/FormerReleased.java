@@ -13,15 +13,14 @@ import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
@@ -93,7 +92,7 @@ public final class FormerReleased extends NamedStep implements MaintenanceStep {
         var nginx = Balancer.on(seen.host(), cluster).isEmpty() ? seen.text(NginxConfig.PATH) : "";
         var keepalived = cluster.endpoint().vip().isEmpty() && !vips.isEmpty();
         if ((!keepalived && nginx.isEmpty())
-                || isNamed(PlannedFleet.advisory(fleet).seen(seen.host()), cluster, keepalived ? vips : "", nginx)
+                || isNamed(fleet.advisory().seen(seen.host()), cluster, keepalived ? vips : "", nginx)
                 || NginxRuns.PACKAGES.usedByKha(seen)) {
             return List.of();
         }

@@ -11,15 +11,14 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Op;
@@ -232,8 +231,7 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
                             .and(Remedies.command(seen.host(), "systemctl disable --now keepalived"))
                             .and(Remedies.manual(" and remove the file")));
         }
-        if (seen.host().equals(fleet.cluster().masters().getFirst())
-                && VipTaken.keepsMastersOut(PlannedFleet.advisory(fleet))) {
+        if (seen.host().equals(fleet.cluster().masters().getFirst()) && VipTaken.keepsMastersOut(fleet.advisory())) {
             return Decision.refused("endpoint", VipTaken.byStranger(fleet.cluster()), VipTaken.REMEDY);
         }
         var ops = withPackages(

@@ -3,7 +3,7 @@ package io.kha.internal.recipe.endpoint;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.render.NginxConfig;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.Comparator;

@@ -6,9 +6,9 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
-import io.kha.step.Fleet;
 import java.util.List;
 
 /** Checks that kha-apiservers runs beside every nginx, where it removes apiservers that are not ready from the load balancer's list. */

@@ -18,16 +18,15 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.RunState;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.LinkedHashMap;
@@ -109,7 +108,7 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
             Optional.ofNullable(former).ifPresent(url -> dead.putIfAbsent(url, master));
         }
 
-        var etcdctl = Etcdctl.of(cluster, PlannedFleet.inventory(fleet));
+        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         return Decision.of(
                 "the members of " + dead.values() + " are dead",
                 dead.keySet().stream()
@@ -119,7 +118,7 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
     }
 
     private static boolean lacksFiles(Host member, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(member);
+        var now = fleet.advisory().seen(member);
         var runtime = Read.text(ContainerdConfig.PATH);
         var files = Stream.of(StackedEtcd.MANIFEST, Roles.KUBELET, Read.text(NodeFiles.KUBELET_PATH));
         var credentials = Stream.of("ca.crt", "server.crt", "server.key", "peer.crt", "peer.key")

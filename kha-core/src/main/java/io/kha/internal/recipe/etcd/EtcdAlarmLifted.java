@@ -10,14 +10,13 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -84,7 +83,7 @@ public final class EtcdAlarmLifted extends FixedReadsStep implements Maintenance
     /** Whether a running voter needs a larger quota that it will not get. For an absent host, the others' files and the history tell. */
     private static boolean keepsFullQuota(Host other, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var wanted = Math.min(FullEtcd.definedQuota(cluster), FullEtcd.quota(seen, cluster));
         var members = FullEtcd.members(fleet);
         var asked = fleet.answers(other) ? List.of(other) : members;
@@ -100,8 +99,8 @@ public final class EtcdAlarmLifted extends FixedReadsStep implements Maintenance
     private static List<Op> forOtherMembers(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var members = FullEtcd.members(fleet);
-        var now = PlannedFleet.advisory(fleet);
-        var etcdctl = Etcdctl.of(cluster, PlannedFleet.inventory(fleet));
+        var now = fleet.advisory();
+        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         var ops = new ArrayList<Op>();
         for (var host : others(fleet)) {
             var list = EtcdJoined.membership(members, now);
@@ -121,13 +120,12 @@ public final class EtcdAlarmLifted extends FixedReadsStep implements Maintenance
 
     /** A member whose disk hangs still reports its size, but cannot be defragmented. */
     private static long sizeIfHealthy(Host member, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         // A stacked etcdctl needs the host's own member, which the plan may have yet to start.
         return FullEtcd.members(fleet).stream()
                 .filter(host -> !FullEtcd.status(host, now).member().isEmpty())
                 .findFirst()
-                .map(host -> sizeIfHealthy(
-                        member, now.seen(host), Etcdctl.of(fleet.cluster(), PlannedFleet.inventory(fleet))))
+                .map(host -> sizeIfHealthy(member, now.seen(host), Etcdctl.of(fleet.cluster(), fleet.inventory())))
                 .orElse(0L);
     }
 

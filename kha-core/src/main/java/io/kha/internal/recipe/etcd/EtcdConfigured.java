@@ -10,13 +10,12 @@ import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.RaftSnapshot;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -62,9 +61,8 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
 
     private static List<Op> restart(Seen seen, Fleet fleet) {
         var snapshot = RaftSnapshot.ifWanted36(seen, fleet).stream()
-                .filter(_ -> FullEtcd.status(seen.host(), PlannedFleet.advisory(fleet))
-                        .version()
-                        .startsWith("3.5."))
+                .filter(_ ->
+                        FullEtcd.status(seen.host(), fleet.advisory()).version().startsWith("3.5."))
                 .toList();
         return Lists.concat(snapshot, EtcdMember.of(seen.host(), fleet).restart(seen));
     }
@@ -77,7 +75,7 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
 
     /** An upgrade waits for this step, joins for the upgrade, and removals for joins. Only a new member removes dead ones earlier. */
     private static boolean holdsUpRemovals(EtcdMembership list, Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var cluster = fleet.cluster();
         return Pending.upgrade(fleet)
                 && fleet.answering(Where.nodes(cluster)).stream().anyMatch(node -> !Roles.isNode(fleet.seen(node)))

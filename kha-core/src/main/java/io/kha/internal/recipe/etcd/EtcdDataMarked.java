@@ -7,13 +7,12 @@ import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.step.Cells;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.FileState;
@@ -52,7 +51,7 @@ public record EtcdDataMarked(StepId stepId) implements StepWithId, MaintenanceSt
                 "the etcd data is not marked yet",
                 // Without the disk, the write would make a folder that looks like data.
                 EtcdMember.of(seen.host(), fleet).awaitHealthy(),
-                NeededOps.written(file.path(), "0600", PlannedFleet.cells(fleet).content(identity, Content::of)),
+                NeededOps.written(file.path(), "0600", fleet.cells().content(identity, Content::of)),
                 // With the mark alone, every later plan would refuse the member's own data.
                 new Op.Await(
                         "etcd's data is marked with the cluster's identity",

@@ -5,12 +5,11 @@ import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 
 /**
@@ -41,7 +40,7 @@ public final class EtcdDefragmented extends FixedReadsStep implements Maintenanc
         }
         var cluster = fleet.cluster();
         var quota = FullEtcd.quota(seen, cluster);
-        var healthy = Etcdctl.of(cluster, PlannedFleet.inventory(fleet)).awaitHealthy(FullEtcd.members(fleet));
+        var healthy = Etcdctl.of(cluster, fleet.inventory()).awaitHealthy(FullEtcd.members(fleet));
         // In one form, because a saved plan holds for every caller.
         var setting = Remedy.ETCD_FLAG
                 .mention(cluster.etcd().isStacked() ? "stacked" : "external", FullEtcd.QUOTA, "BYTES")

@@ -14,14 +14,13 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -63,10 +62,9 @@ public final class EtcdFlagsKnown extends NamedStep {
     }
 
     private static Decision program(Seen seen, Fleet fleet) {
-        var path = EtcdProgram.path(
-                "etcd", PlannedFleet.inventory(fleet).programs().containsKey("etcd"));
+        var path = EtcdProgram.path("etcd", fleet.inventory().programs().containsKey("etcd"));
         var question = EtcdQuestion.ofProgram(fleet.cluster(), List.of(path));
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         if (EtcdProgram.installsEtcd(now.seen(seen.host()), now)) {
             throw new UnknownRead(seen.host(), question.read(), UnknownRead.Why.UNSETTLED);
         }

@@ -10,15 +10,14 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -67,7 +66,7 @@ public final class EtcdFormed extends NamedStep {
         if (data) {
             return Decision.change(
                     "the member does not run",
-                    PlannedFleet.leavesEdits(fleet, seen.host())
+                    fleet.leavesEdits(seen.host())
                             ? List.of(new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.RESTART_NO_WAIT))
                             : member.start(seen));
         }

@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;

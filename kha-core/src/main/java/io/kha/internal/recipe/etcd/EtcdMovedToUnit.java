@@ -10,11 +10,10 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.EtcdVersions;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -39,12 +38,11 @@ public final class EtcdMovedToUnit extends FixedReadsStep implements Maintenance
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (!EtcdContainer.isToBecomeUnit(seen, cluster, PlannedFleet.inventory(fleet))) {
+        if (!EtcdContainer.isToBecomeUnit(seen, cluster, fleet.inventory())) {
             return Decision.satisfied();
         }
-        var now = PlannedFleet.advisory(fleet);
-        var program = EtcdProgram.path(
-                "etcd", PlannedFleet.inventory(fleet).programs().containsKey("etcd"));
+        var now = fleet.advisory();
+        var program = EtcdProgram.path("etcd", fleet.inventory().programs().containsKey("etcd"));
         return EtcdVersions.refusal(seen, fleet, program, !EtcdProgram.installsEtcd(now.seen(seen.host()), now))
                 .orElseGet(() -> move(seen, fleet));
     }

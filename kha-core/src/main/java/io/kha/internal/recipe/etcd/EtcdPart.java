@@ -12,13 +12,12 @@ import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.AsksFurther;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.HealthPart;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StatusPart;
 import io.kha.internal.step.StatusValues;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
@@ -70,7 +69,7 @@ public final class EtcdPart implements StatusPart, AsksFurther {
         var members = fleet.cluster().etcdMembers();
         var away = Repairs.away(members, fleet);
         var asked = away.stream()
-                .filter(it -> PlannedFleet.refuses(fleet, it) || 2 * away.size() >= members.size())
+                .filter(it -> fleet.refuses(it) || 2 * away.size() >= members.size())
                 .filter(it -> !fleet.cluster().outForRepair().contains(it))
                 .map(Host::name)
                 .toList();

@@ -19,14 +19,13 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -67,7 +66,7 @@ public final class EtcdShrunk extends FixedReadsStep implements MaintenanceStep,
         if (answering.indexOf(seen.host()) != 0) {
             return Decision.satisfied();
         }
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var due = answering.stream()
                 .filter(host -> gains(size(host, now), used(host, now)))
                 .toList();
@@ -76,7 +75,7 @@ public final class EtcdShrunk extends FixedReadsStep implements MaintenanceStep,
         }
         var away = Repairs.away(members, fleet);
         // Once the work is approved, it waits for a member that is briefly unhealthy.
-        boolean approved = fleet instanceof PlannedFleet it && it.isApplying() && !it.leavesOut(id(), seen.host());
+        boolean approved = fleet.isApplying() && !fleet.leavesOut(id(), seen.host());
         if (away.isEmpty()
                 && members.stream()
                         .allMatch(host -> FullEtcd.status(host, now).corrupt().isEmpty())
@@ -107,7 +106,7 @@ public final class EtcdShrunk extends FixedReadsStep implements MaintenanceStep,
     }
 
     private static Stream<Diagnostic> lackOfRoom(Host member, Draft plan) {
-        var now = PlannedFleet.advisory(plan.fleet());
+        var now = plan.fleet().advisory();
         var status = FullEtcd.status(member, now);
         if (!gains(status.size(), status.used()) || FullEtcd.needsRoom(member, now) || hasRoom(member, status, now)) {
             return Stream.empty();
@@ -177,7 +176,7 @@ public final class EtcdShrunk extends FixedReadsStep implements MaintenanceStep,
     /** Asks all members again from this host, because only its answers are read anew after its operations. */
     private static Decision shrink(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var etcdctl = Etcdctl.of(cluster, PlannedFleet.inventory(fleet));
+        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         var told = new LinkedHashMap<Host, EtcdStatus>();
         for (var member : cluster.etcdMembers()) {
             told.put(member, EtcdStatus.of(seen.get(status(member, etcdctl))));

@@ -17,11 +17,10 @@ import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Advice;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -74,7 +73,7 @@ public final class FullEtcd {
 
     /** A learner refuses health checks, defragmentation and changes of alarms. */
     static boolean learns(Host host, Fleet fleet) {
-        return Known.orElse(() -> status(host, PlannedFleet.advisory(fleet)).learner(), false);
+        return Known.orElse(() -> status(host, fleet.advisory()).learner(), false);
     }
 
     /** Whether the host's member has the alarm NOSPACE. For a member that did not run when it was asked, the others tell. */

@@ -6,14 +6,13 @@ import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.RaftSnapshot;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -59,7 +58,7 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
                             + ", but " + Repairs.absence(away, fleet),
                     SurvivingMembers.wayBack(fleet));
         }
-        var etcdctl = Etcdctl.of(cluster, PlannedFleet.inventory(fleet));
+        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         var ops = new ArrayList<Op>(List.of(etcdctl.awaitHealthy(staying)));
         // Before the removals, because no plan comes back here after the last one.
         ops.addAll(RaftSnapshot.ifWanted36(seen, fleet));

@@ -12,12 +12,11 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OwnUrls;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.ApiAnswer;
@@ -70,8 +69,8 @@ public final class StackedFlagsStored extends FixedReadsStep implements Maintena
 
     /** The same plan may bring the API back. Until then, only the history and the members' manifests show that the flags are new. */
     private static Decision withoutApi(Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
-        boolean due = !PlannedFleet.leavesEdits(fleet, Fleet.API)
+        var now = fleet.advisory();
+        boolean due = !fleet.leavesEdits(Fleet.API)
                 && (FullEtcd.members(fleet).stream()
                                 .anyMatch(host -> !StackedFlags.changes(now.seen(host), now)
                                         .isEmpty())

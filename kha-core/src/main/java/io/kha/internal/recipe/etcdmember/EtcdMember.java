@@ -17,15 +17,14 @@ import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
@@ -46,11 +45,11 @@ import java.util.stream.Stream;
 /** An etcd member on its host, as a container or as a unit: its reads, its state, and the operations that start it. */
 public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     public static EtcdMember of(Scope scope) {
-        return new EtcdMember(scope.cluster(), scope.host(), PlannedFleet.inventory(scope));
+        return new EtcdMember(scope.cluster(), scope.host(), scope.inventory());
     }
 
     public static EtcdMember of(Host host, Fleet fleet) {
-        return new EtcdMember(fleet.cluster(), host, PlannedFleet.inventory(fleet));
+        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
     }
 
     private boolean container() {

@@ -9,12 +9,11 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.transport.CommandAnswer;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -113,7 +112,7 @@ public record EtcdMembership(
     /** Postpones a restart while the dead member of a reinstalled host counts for the quorum. */
     public Optional<Decision> afterRejoins(Fleet fleet) {
         return fleet.answering(fleet.cluster().etcdMembers()).stream()
-                .filter(host -> votes(host.name()) && lacksData(host, PlannedFleet.advisory(fleet)))
+                .filter(host -> votes(host.name()) && lacksData(host, fleet.advisory()))
                 .findFirst()
                 .map(host -> Reported.postponed(
                         fleet,

@@ -11,15 +11,14 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Engine;
@@ -77,7 +76,7 @@ public final class EtcdProgram extends NamedStep {
         var reads = new ArrayList<Read<?>>();
         if (units(scope.cluster())) {
             reads.addAll(EtcdMember.of(scope).reads());
-            if (sent(PlannedFleet.inventory(scope), "etcd")) {
+            if (sent(scope.inventory(), "etcd")) {
                 reads.add(Read.file(NextEtcdSent.PATH));
                 reads.addAll(EarlierEtcd.reads(scope.cluster()));
             } else {
@@ -88,7 +87,7 @@ public final class EtcdProgram extends NamedStep {
             }
             reads.addAll(OsRelease.READS);
             for (var program : PROGRAMS) {
-                if (sent(PlannedFleet.inventory(scope), program)) {
+                if (sent(scope.inventory(), program)) {
                     reads.add(Read.file(path(program, true)));
                 } else {
                     Distribution.reads(Stream.of(packaged(program))).forEach(reads::add);
@@ -100,7 +99,7 @@ public final class EtcdProgram extends NamedStep {
 
     /** The version that is installed, or that apt would install; empty if unknown. A sent etcd is asked only before an upgrade. */
     static String version(Seen seen, Fleet fleet) {
-        if (sent(PlannedFleet.inventory(fleet), "etcd")) {
+        if (sent(fleet.inventory(), "etcd")) {
             var member = EtcdMember.of(seen.host(), fleet);
             return member.configured(seen) && Pending.upgrade(fleet)
                     ? EtcdStatus.of(seen.get(member.statusRead())).version()
@@ -116,7 +115,7 @@ public final class EtcdProgram extends NamedStep {
 
     /** Whether etcd itself will be installed, not only etcdctl. */
     public static boolean installsEtcd(Seen seen, Fleet fleet) {
-        var ours = Machine.files(seen, PlannedFleet.inventory(fleet)).programs().get("etcd");
+        var ours = Machine.files(seen, fleet.inventory()).programs().get("etcd");
         return ours == null
                 ? !Distribution.of(seen).has(seen, packaged("etcd"))
                 : !seen.file(path("etcd", true)).sha256().equals(ours.sha256());
@@ -129,13 +128,13 @@ public final class EtcdProgram extends NamedStep {
                 && installsEtcd(seen, fleet)
                 && seen.file(member.data()).exists()
                 && !member.hasWantedUnit(seen)
-                && !EtcdContainer.isToBecomeUnit(seen, fleet.cluster(), PlannedFleet.inventory(fleet));
+                && !EtcdContainer.isToBecomeUnit(seen, fleet.cluster(), fleet.inventory());
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var decision = unchecked(seen, fleet);
-        var next = Machine.files(seen, PlannedFleet.inventory(fleet)).programs().get("etcd");
+        var next = Machine.files(seen, fleet.inventory()).programs().get("etcd");
         if (next == null || !(decision instanceof Decision.Change) || !replacesEtcd(seen, fleet)) {
             return decision;
         }
@@ -143,7 +142,7 @@ public final class EtcdProgram extends NamedStep {
         if (!away.isEmpty()) { // the restart would be postponed, and any reboot would upgrade one member
             return Repairs.refusal("a change of the etcd binaries needs all members", away, fleet);
         }
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         boolean placed = NeededOps.file(now, NextEtcdSent.PATH, "0755", next).isEmpty();
         return EtcdVersions.refusal(seen, fleet, NextEtcdSent.PATH, placed)
                 // Once it is in place, a reboot would start it with these flags.
@@ -165,9 +164,7 @@ public final class EtcdProgram extends NamedStep {
         var distribution = Distribution.of(seen);
         var packages = new ArrayList<String>();
         for (var program : PROGRAMS) {
-            var ours = Machine.files(seen, PlannedFleet.inventory(fleet))
-                    .programs()
-                    .get(program);
+            var ours = Machine.files(seen, fleet.inventory()).programs().get(program);
             if (ours != null) {
                 ops.addAll(NeededOps.file(seen, path(program, true), "0755", ours));
             } else if (!distribution.has(seen, packaged(program))) {
@@ -194,7 +191,7 @@ public final class EtcdProgram extends NamedStep {
                     Remedies.of("provide a newer etcd: ", Remedy.ETCD_PROGRAMS, orAnImage(fleet.cluster())));
         }
         if (replacesEtcd(seen, fleet)) {
-            if (!sent(PlannedFleet.inventory(fleet), "etcd")) {
+            if (!sent(fleet.inventory(), "etcd")) {
                 return Reported.refused(
                         fleet,
                         seen.host().name(),
@@ -213,7 +210,7 @@ public final class EtcdProgram extends NamedStep {
         var reason = ops.isEmpty() && packages.isEmpty()
                 ? "the package's own etcd unit would start too"
                 : "etcd is missing or has another version";
-        if (!sent(PlannedFleet.inventory(fleet), "etcd")) {
+        if (!sent(fleet.inventory(), "etcd")) {
             var unit = seen.get(PACKAGE_UNIT);
             if (unit.isActive()) {
                 return Reported.refused(

@@ -5,10 +5,9 @@ import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.Templates;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
@@ -57,11 +56,7 @@ public record EtcdQuestion(Cluster cluster, List<String> place, List<String> pro
                         "",
                         "v" + cluster.kubernetes(),
                         cluster.images().repository().orElse(""))
-                : List.of(
-                        "docker",
-                        new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).image(seen),
-                        "",
-                        "");
+                : List.of("docker", new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen), "", "");
         return new EtcdQuestion(cluster, place, List.of("etcd"));
     }
 

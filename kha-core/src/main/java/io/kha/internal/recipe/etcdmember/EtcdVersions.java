@@ -2,10 +2,9 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.remedy.Remedies;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
@@ -45,13 +44,12 @@ public final class EtcdVersions {
             return Optional.of(StackedEtcd.version(cluster));
         }
         if (Runtimes.runsEtcd(cluster)) {
-            return EtcdImage.version(
-                    new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).image(seen));
+            return EtcdImage.version(new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen));
         }
-        return !PlannedFleet.inventory(fleet).programs().containsKey("etcd")
+        return !fleet.inventory().programs().containsKey("etcd")
                 ? Optional.ofNullable(
                         Semver.coerce(EtcdProgram.version(seen, fleet).replaceAll("[^0-9.].*", "")))
-                : PlannedFleet.inventory(fleet).binaries().etcdRelease().map(Semver::new);
+                : fleet.inventory().binaries().etcdRelease().map(Semver::new);
     }
 
     /** The etcd of a host's external member, if the definition has an earlier minor version. */
@@ -63,8 +61,7 @@ public final class EtcdVersions {
             return Optional.empty();
         }
         var present = Runtimes.runsEtcd(cluster)
-                ? EtcdImage.version(
-                        new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).imageInUse(seen))
+                ? EtcdImage.version(new EtcdContainer(cluster, seen.host(), fleet.inventory()).imageInUse(seen))
                 : EtcdProgram.installsEtcd(seen, fleet)
                         ? first(OLD, seen.get(read(""))).map(old -> new Semver(old.group(2)))
                         : Optional.<Semver>empty();

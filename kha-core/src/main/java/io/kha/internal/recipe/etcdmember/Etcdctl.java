@@ -9,10 +9,9 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import java.time.Duration;
@@ -47,9 +46,9 @@ public record Etcdctl(Cluster cluster, List<String> program) {
     public static Etcdctl apart(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         if (!Runtimes.runsEtcd(cluster)) {
-            return of(cluster, PlannedFleet.inventory(fleet));
+            return of(cluster, fleet.inventory());
         }
-        var image = new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).image(seen);
+        var image = new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen);
         return new Etcdctl(
                 cluster,
                 EtcdContainer.once(
@@ -69,14 +68,12 @@ public record Etcdctl(Cluster cluster, List<String> program) {
             return List.of(
                     "env",
                     "ETCDCTL_API=3",
-                    "PATH="
-                            + EtcdProgram.path(
-                                    "", PlannedFleet.inventory(fleet).programs().containsKey("etcdctl")));
+                    "PATH=" + EtcdProgram.path("", fleet.inventory().programs().containsKey("etcdctl")));
         }
         var argv = new ArrayList<>(EtcdContainer.once("host", "--entrypoint="));
         Stream.concat(Stream.of(PkiFiles.ETCD_FOLDER, cluster.etcd().dataDir(), "/var/lib/kha"), Stream.of(folders))
                 .forEach(folder -> argv.add("--volume=" + folder + ":" + folder));
-        argv.add(new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).image(seen));
+        argv.add(new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen));
         return List.copyOf(argv);
     }
 

@@ -7,8 +7,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.Templates;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
@@ -55,8 +54,7 @@ public final class RaftSnapshot {
     /** The same for an external member, if the definition's image or binary, or the members' package, is 3.6. */
     public static List<Op> ifWanted36(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var given = Runtimes.runsEtcd(cluster)
-                || PlannedFleet.inventory(fleet).programs().containsKey("etcd");
+        var given = Runtimes.runsEtcd(cluster) || fleet.inventory().programs().containsKey("etcd");
         if (cluster.etcd().isStacked()) {
             return List.of();
         }

@@ -6,8 +6,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.Templates;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
@@ -29,7 +28,7 @@ public final class StackedEtcd {
      */
     public static List<Op> leave(Host host, Fleet fleet) {
         var cluster = fleet.cluster();
-        var etcdctl = Etcdctl.of(cluster, PlannedFleet.inventory(fleet));
+        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         return cluster.etcd().isStacked() && EtcdMember.isLive(host, fleet)
                 ? List.of(etcdctl.awaitHealthy(cluster.masters()), etcdctl.change("remove", host, cluster.masters()))
                 : List.of();

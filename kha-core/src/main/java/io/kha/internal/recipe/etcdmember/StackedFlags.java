@@ -8,10 +8,9 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OwnUrls;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.YamlTrees;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -50,8 +49,7 @@ public final class StackedFlags {
         for (var master : fleet.answering(fleet.cluster().masters())) {
             fleet.seen(master).text(NOTE.path()).lines().forEach(names::add);
             var own = fleet.seen(master).text(Names.INIT_DOCUMENT);
-            documents.add(
-                    own.isEmpty() ? PlannedFleet.advisory(fleet).seen(master).text(Names.INIT_COPY) : own);
+            documents.add(own.isEmpty() ? fleet.advisory().seen(master).text(Names.INIT_COPY) : own);
         }
         for (var document : documents) {
             YamlTrees.ifReadable(document)

@@ -15,10 +15,9 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Finding.Rank;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -134,7 +133,7 @@ public record StartFault(Rank rank, Diagnostic cause, Remedies byHand, Cure cure
 
     /** Has a plan read why a member has stopped working. A plan for a healthy etcd reads no logs. */
     public static void investigate(Host host, Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var seen = fleet.seen(host);
         if (Known.orElse(() -> isDown(seen, fleet), false)) {
             try {
@@ -152,7 +151,7 @@ public record StartFault(Rank rank, Diagnostic cause, Remedies byHand, Cure cure
 
     /** The faults of all members with their hosts, the deepest first. */
     public static Map<StartFault, List<String>> ofMembers(Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         return fleet.answering(fleet.cluster().etcdMembers()).stream()
                 .flatMap(host -> ofMember(fleet.seen(host), fleet).map(it -> Map.entry(it, host.name())).stream())
                 .sorted(Comparator.comparing(it -> it.getKey().rank()))

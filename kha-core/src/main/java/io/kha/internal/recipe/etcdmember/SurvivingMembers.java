@@ -16,9 +16,8 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import io.kha.transport.TransportException;
 import java.util.LinkedHashMap;
@@ -48,7 +47,7 @@ public final class SurvivingMembers {
 
     /** What to do about members that are away. They can only leave an etcd that exists and has a quorum. */
     public static Remedies wayBack(Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned); // a plan expects etcd to be healthy after its waits
+        var fleet = planned.advisory(); // a plan expects etcd to be healthy after its waits
         var members = fleet.cluster().etcdMembers();
         if (ControlPlane.existingCluster(fleet).isEmpty()) {
             return Repairs.backOrForgotten(members, fleet);
@@ -67,7 +66,7 @@ public final class SurvivingMembers {
 
     /** What to do if enough members have their data, and something else keeps them from running. A restore would not cure that. */
     public static Optional<Remedies> repair(Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var faults = StartFault.ofMembers(fleet);
         if (faults.isEmpty() && Known.orElse(() -> areOnlyDown(fleet), false)) {
             return Optional.of(Remedies.of("etcd's data is in place, so ", start(fleet))
@@ -128,11 +127,9 @@ public final class SurvivingMembers {
     /** What to do while kha has read too little to tell whether data is lost: a member's host refuses the login, or none answers. */
     public static Optional<Remedies> readFirst(Fleet fleet) {
         var members = fleet.cluster().etcdMembers();
-        var refusing = members.stream()
-                .filter(host -> PlannedFleet.refuses(fleet, host))
-                .toList();
+        var refusing = members.stream().filter(host -> fleet.refuses(host)).toList();
         var other = refusing.stream()
-                .flatMap(host -> ((PlannedFleet) fleet).trouble(host).stream())
+                .flatMap(host -> fleet.connectionError(host).stream())
                 .filter(it -> it.kind() != TransportException.Kind.AUTHENTICATION)
                 .findFirst();
         if (other.isPresent()) {
@@ -167,7 +164,7 @@ public final class SurvivingMembers {
         var out = Repairs.among(silent, fleet.cluster());
         var back =
                 out.isEmpty() ? Remedy.REACH.on(silent).when(!silent.isEmpty()) : Repairs.back(silent, fleet.cluster());
-        if (Known.orElse(() -> isUnbuilt(PlannedFleet.advisory(fleet)), false)) {
+        if (Known.orElse(() -> isUnbuilt(fleet.advisory()), false)) {
             return silent.isEmpty()
                     ? Remedies.of("finish the first build: ", Remedy.APPLY.run())
                     : Repairs.backOrForgotten(silent, fleet);
@@ -206,7 +203,7 @@ public final class SurvivingMembers {
         return first.orAfter(". ", "If not, ", keepOff, "save the data of the surviving member " + survivors.getFirst())
                 .and(" with ", Remedy.BACKUP_FROM.of(survivors.getFirst()), newer.when(!others.isEmpty()))
                 .and(Remedies.NONE.line(", ", edit).when(!silent.isEmpty()))
-                .and(Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), Remedies.NONE))
+                .and(Known.orElse(() -> unfinishedEdits(fleet.advisory()), Remedies.NONE))
                 .line(", ", "then ", Remedy.RESTORE.run());
     }
 
@@ -224,7 +221,7 @@ public final class SurvivingMembers {
 
     /** Whether no control plane is left beside the lost members, so that no backup can be made. */
     public static boolean cannotBeSaved(Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var cluster = fleet.cluster();
         var silent = silentWithLeaving(fleet);
         return !silent.isEmpty()

@@ -14,14 +14,13 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.OwnUrls;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +45,7 @@ public final class BoundApiservers {
                     .filter(step -> step.host().equals(master.name()))
                     .toList();
             var former = Providers.ofFormer(fleet);
-            var now = PlannedFleet.advisory(fleet).seen(master);
+            var now = fleet.advisory().seen(master);
             var pod = Known.asked(() -> StaticPod.of(now, "kube-apiserver").flags())
                     .filter(flags -> !flags.isEmpty());
             boolean binds = Trait.SETS_CONTROL_PLANE.isAmong(steps)
@@ -73,7 +72,7 @@ public final class BoundApiservers {
 
     private static Optional<Diagnostic> cutOff(Host master, Providers providers, Fleet fleet) {
         providers.ask();
-        return Known.asked(() -> lost(master, providers, PlannedFleet.advisory(fleet)))
+        return Known.asked(() -> lost(master, providers, fleet.advisory()))
                 .flatMap(where -> where)
                 .map(where -> Diagnostics.of("the apiserver would not answer " + where)
                         .withDetail(", ", "because its bind-address is the master's own address"));

@@ -8,15 +8,14 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.shell.Words;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RunState;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
@@ -44,7 +43,7 @@ public final class EtcdDataOurs extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var unasked = seen.get(EtcdAnswers.read(cluster)).exit() == CommandAnswer.NO_PROGRAM
                 || EtcdFilesPlaced.paths(cluster).stream()
                         .anyMatch(path ->

@@ -16,14 +16,13 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.Cells;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -80,7 +79,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
             return given(contents(given.get()), ops, seen, fleet);
         }
         if (!paths.stream().allMatch(path -> seen.file(path).exists())) {
-            var now = PlannedFleet.advisory(fleet);
+            var now = fleet.advisory();
             var keeper = fleet.answering(cluster.masters()).stream()
                     .map(now::seen)
                     .filter(master ->
@@ -119,7 +118,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                 "the file that another master has",
                 _ -> Objects.requireNonNull(
                         fleet.seen(keeper).get(Read.secret(path)).secret(), keeper + " has lost " + path));
-        return PlannedFleet.cells(fleet).content(cell, Content::of);
+        return fleet.cells().content(cell, Content::of);
     }
 
     private static List<Op> written(List<String> paths, String suffix, List<Content> contents) {

@@ -5,8 +5,8 @@ import io.kha.Diagnostic;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.IdentityCheck;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.step.Fleet;
 import java.util.LinkedHashSet;
 import java.util.List;
 

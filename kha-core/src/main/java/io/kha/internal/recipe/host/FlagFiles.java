@@ -17,9 +17,8 @@ import io.kha.internal.render.Extras;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -79,10 +78,10 @@ public final class FlagFiles {
     /** Whether a restore leaves the flag to the next apply. kubeadm gives a joining master no flag that is new to the cluster. */
     private static boolean isLeft(Named file, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (PlannedFleet.leavesEdits(fleet, seen.host())) {
+        if (fleet.leavesEdits(seen.host())) {
             return !isUsed(file, seen, cluster);
         }
-        return PlannedFleet.leavesEdits(fleet, Fleet.API)
+        return fleet.leavesEdits(Fleet.API)
                 && cluster.binaries().isEmpty()
                 && file.component() != Component.KUBELET
                 && fleet.answering(cluster.masters()).stream().noneMatch(it -> isUsed(file, fleet.seen(it), cluster));

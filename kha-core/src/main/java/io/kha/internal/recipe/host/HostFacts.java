@@ -14,15 +14,14 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
@@ -156,8 +155,7 @@ public final class HostFacts extends NamedStep implements Reviewer {
     }
 
     private static Map<String, List<Host>> byIdentity(Fleet fleet) {
-        return FleetCache.forRun(
-                fleet,
+        return fleet.cachedForRun(
                 IDENTITY,
                 () -> fleet.answering(fleet.cluster().hosts()).stream()
                         .collect(Collectors.groupingBy(

@@ -10,11 +10,10 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Finding.Rank;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ public final class HostFitCheck extends NamedCheck implements ClassifyingCheck {
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
                 Lists.with(DiskSpace.reads(scope.host(), scope.cluster()), HostFacts.CLOCK),
-                HostMachine.reads(PlannedFleet.inventory(scope)),
+                HostMachine.reads(scope.inventory()),
                 FlagFiles.reads(scope.host(), scope.cluster()),
                 Roles.reads(),
                 KernelSettings.forwarding(scope.cluster()));

@@ -11,10 +11,9 @@ import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
 import io.kha.internal.releases.ReleaseFile;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -37,17 +36,17 @@ final class HostMachine {
 
     /** The refusal, without a question to hosts that are sent nothing for a certain processor. */
     static Optional<Decision> finding(Seen seen, Fleet fleet) {
-        return reads(PlannedFleet.inventory(fleet)).isEmpty() ? Optional.empty() : refusal(seen, fleet);
+        return reads(fleet.inventory()).isEmpty() ? Optional.empty() : refusal(seen, fleet);
     }
 
     static Optional<Decision> refusal(Seen seen, Fleet fleet) {
         var machine = Machine.of(seen);
-        var files = Machine.files(seen, PlannedFleet.inventory(fleet));
+        var files = Machine.files(seen, fleet.inventory());
         var others = new TreeMap<>(files.binaries().machines());
         others.entrySet()
                 .removeIf(p -> p.getValue().equals(machine) || !sent(p.getKey(), seen.host(), fleet.cluster()));
         var binaries = Set.copyOf(others.keySet());
-        PlannedFleet.inventory(fleet).foreignImages(machine).forEach((image, its) -> {
+        fleet.inventory().foreignImages(machine).forEach((image, its) -> {
             if (Where.isNode(fleet.cluster(), seen.host())
                     && ImageNames.isNeeded(image, seen.host(), fleet.cluster())) {
                 others.put("image " + image, its);
@@ -77,7 +76,7 @@ final class HostMachine {
     /** A processor's architecture, if the definition has a bundle that was written without it. */
     private static Optional<Architecture> lackingInBundle(String machine, Fleet fleet) {
         var cluster = fleet.cluster();
-        var files = PlannedFleet.inventory(fleet);
+        var files = fleet.inventory();
         return cluster.downloads()
                 .flatMap(Downloads::bundle)
                 .flatMap(_ -> Artifacts.ARCHITECTURES.stream()

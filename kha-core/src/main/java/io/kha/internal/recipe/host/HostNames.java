@@ -10,13 +10,12 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.HostsFile;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -147,10 +146,8 @@ public final class HostNames extends NamedStep {
         if (cluster.workers().size() <= FEW || central.contains(seen.host())) {
             return cluster.hosts();
         }
-        var byName = FleetCache.forRun(
-                fleet,
-                HostNames.class,
-                () -> cluster.hosts().stream().collect(Collectors.toMap(Host::name, host -> host)));
+        var byName = fleet.cachedForRun(
+                HostNames.class, () -> cluster.hosts().stream().collect(Collectors.toMap(Host::name, host -> host)));
         var known = HostsFile.byName(seen.text(Names.ETC_HOSTS)).keySet();
         var hosts = new HashSet<>(central);
         known.stream().filter(byName::containsKey).map(byName::get).forEach(hosts::add);

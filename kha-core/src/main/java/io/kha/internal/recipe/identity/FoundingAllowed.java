@@ -10,10 +10,10 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 
 /** Refuses to found a cluster while hosts of the definition are nodes of an earlier one, whose backups would no longer fit. */

@@ -13,11 +13,10 @@ import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.HistoryFile;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Gzip;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Instant;
@@ -125,7 +124,7 @@ public record History(List<Entry> entries) {
 
     /** What the masters that answer have together, before any change of a plan. */
     public static History of(Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         return merged(keepers(fleet).stream()
                 .map(master -> HistoryFile.on(fleet.seen(master)))
                 .flatMap(Optional::stream)
@@ -189,9 +188,7 @@ public record History(List<Entry> entries) {
         return entries.stream()
                 .filter(entry -> entry.ended() && !isRestore(entry))
                 .limit(1)
-                .flatMap(last ->
-                        Edits.between(last.form(), NormalForm.of(fleet.cluster(), PlannedFleet.inventory(fleet)))
-                                .stream())
+                .flatMap(last -> Edits.between(last.form(), NormalForm.of(fleet.cluster(), fleet.inventory())).stream())
                 .filter(edit -> !edit.subject()
                         .matches("(kubernetes|masters|workers|leaving|outForRepair|etcd\\.members)(\\..*)?"))
                 .toList();

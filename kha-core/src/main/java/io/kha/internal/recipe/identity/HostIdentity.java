@@ -4,11 +4,10 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public final class HostIdentity extends FixedReadsStep implements MaintenanceSte
     public Decision decide(Seen seen, Fleet fleet) {
         var ownership = new Ownership(fleet);
         var has = ownership.of(seen.host());
-        var wanted = PlannedFleet.cells(fleet).content(cell(fleet), identity -> Content.of(identity.text()));
+        var wanted = fleet.cells().content(cell(fleet), identity -> Content.of(identity.text()));
         var right = has.id().isPresent()
                 && (ownership.isInUse(seen.host()) // host/claim has refused the hosts of other clusters
                         || Content.of(has.text()).equals(wanted)
@@ -60,10 +59,7 @@ public final class HostIdentity extends FixedReadsStep implements MaintenanceSte
     private Optional<ClusterIdentity> derived(Fleet fleet, Ownership ownership) {
         return ownership.masters().stream()
                 .filter(master -> origin.equals(ClusterIdentity.NONE)
-                        && PlannedFleet.advisory(fleet)
-                                .seen(master)
-                                .get(Roles.KUBELET)
-                                .exists())
+                        && fleet.advisory().seen(master).get(Roles.KUBELET).exists())
                 .findFirst()
                 .map(master ->
                         Content.of(master.address() + ownership.of(master).authorities()))

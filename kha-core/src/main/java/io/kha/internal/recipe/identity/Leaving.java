@@ -3,7 +3,7 @@ package io.kha.internal.recipe.identity;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import java.util.stream.Stream;
 
 /** What is known of hosts that leave a cluster. */

@@ -14,10 +14,9 @@ import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.shell.Words;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -39,7 +38,7 @@ public final class OtherNetworks {
     private OtherNetworks() {}
 
     private static Seen now(Host host, Fleet fleet) {
-        return PlannedFleet.beforePlan(fleet).seen(host);
+        return fleet.beforePlan().seen(host);
     }
 
     /** On a host that is no node yet: what a network has left in the kernel. Only its own cluster's agent takes that over. */
@@ -160,7 +159,7 @@ public final class OtherNetworks {
     }
 
     private static List<String> ofMasters(Fleet fleet) {
-        return PlannedFleet.beforePlan(fleet).answering(fleet.cluster().masters()).stream()
+        return fleet.beforePlan().answering(fleet.cluster().masters()).stream()
                 .filter(master -> now(master, fleet).get(Roles.KUBELET).exists())
                 .flatMap(master -> files(master, fleet).stream())
                 .toList();

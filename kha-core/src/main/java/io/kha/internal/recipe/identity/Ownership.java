@@ -13,12 +13,10 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.FleetCache;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.Comparator;
@@ -56,7 +54,7 @@ public final class Ownership {
     /** Judges by what hosts have now: a plan's own changes must not make a host change sides. */
     public Ownership(Fleet planned) {
         this.planned = planned;
-        fleet = PlannedFleet.advisory(planned);
+        fleet = planned.advisory();
         cluster = planned.cluster();
     }
 
@@ -194,7 +192,7 @@ public final class Ownership {
     /** The hosts of a host's cluster that the definition lacks, as far as any of its hosts knows them. */
     private Set<String> lacking(Host host) {
         var lacking = undefined(known(host));
-        FleetCache.forRun(planned, Ownership.class, this::lackingByCluster).forEach((identity, addresses) -> {
+        planned.cachedForRun(Ownership.class, this::lackingByCluster).forEach((identity, addresses) -> {
             if (!identity.differsFrom(of(host))) {
                 lacking.addAll(addresses);
             }
@@ -312,8 +310,8 @@ public final class Ownership {
 
     /** Why a host must not be worked on: another cluster has it, of whatever name. */
     public static Optional<Diagnostic> refusal(Host host, Fleet fleet) {
-        if (fleet instanceof PlannedFleet read && read.foreign(host).isPresent()) {
-            return read.foreign(host);
+        if (fleet.foreign(host).isPresent()) {
+            return fleet.foreign(host);
         }
         return Known.orEmpty(() -> {
             var name = fleet.answers(host) ? fleet.seen(host).text(CLAIM.path()).strip() : "";

@@ -6,9 +6,8 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.SettingLines;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -33,7 +32,7 @@ public final class InitDocument {
                 .map(founder -> fleet.seen(founder).text(Names.INIT_DOCUMENT))
                 .or(() -> fleet.answering(fleet.cluster().masters()).stream()
                         .filter(master -> Roles.isMaster(fleet.seen(master)))
-                        .map(master -> PlannedFleet.advisory(fleet).seen(master).text(Names.INIT_COPY))
+                        .map(master -> fleet.advisory().seen(master).text(Names.INIT_COPY))
                         .filter(copy -> !copy.isEmpty())
                         .findFirst())
                 .orElse("");

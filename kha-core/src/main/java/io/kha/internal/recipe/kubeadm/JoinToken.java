@@ -3,15 +3,15 @@ package io.kha.internal.recipe.kubeadm;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Secret;
+import io.kha.internal.step.BuiltInStep;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.Source;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Base64Text;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * @param secret the secret part
  * @param end the time when the token ends
  */
-public record JoinToken(String key, Secret secret, Instant end) implements Step {
+public record JoinToken(String key, Secret secret, Instant end) implements BuiltInStep {
     private static final String SECRETS = "/api/v1/namespaces/kube-system/secrets";
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
 

@@ -19,13 +19,12 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -189,7 +188,7 @@ public final class KubeadmInit extends NamedStep {
     public static Optional<String> otherEndpoint(Seen node, Fleet fleet) {
         var file = Roles.isMaster(node) ? Roles.ADMIN : Roles.KUBELET;
         // A renewal in the same plan rewrites the file, but keeps its server.
-        return Roles.server(PlannedFleet.advisory(fleet).seen(node.host()), file)
+        return Roles.server(fleet.advisory().seen(node.host()), file)
                 .filter(server -> !server.equals(fleet.cluster().endpoint().hostPort()));
     }
 }

@@ -19,13 +19,12 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Cells.Cell;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -201,6 +200,6 @@ public final class KubeadmJoin extends NamedStep {
                     LeafRequest.bootstrap().commonName(),
                     leaf));
         });
-        return PlannedFleet.cells(fleet).content(file, content -> content);
+        return fleet.cells().content(file, content -> content);
     }
 }

@@ -18,14 +18,13 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.OlderDocuments;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.RunState;
 import io.kha.internal.step.SecondTry;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -140,7 +139,7 @@ public record KubeadmRun(String verb, String mark) {
                 "the host is already a " + (master ? "worker" : "master") + ", but the definition makes it a "
                         + (master ? "master" : "worker"),
                 !cluster.etcdMembers().contains(seen.host())
-                                || !PlannedFleet.advisory(fleet)
+                                || !fleet.advisory()
                                         .seen(seen.host())
                                         .file(Notes.ETCD_FORMED)
                                         .exists()

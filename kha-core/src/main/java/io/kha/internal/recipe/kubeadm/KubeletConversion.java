@@ -16,11 +16,10 @@ import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -63,7 +62,7 @@ final class KubeletConversion {
         var reload = new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD);
         var mode = HardenedFiles.mode(cluster);
         var unit = NeededOps.written(ForeignKubelet.UNIT.path(), mode, Content.of(KubeletUnit.unit()));
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         if (!kubelet.exists()) {
             if (!seen.get(KEPT).exists()) {
                 return Decision.satisfied();

@@ -11,8 +11,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Cells.Cell;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -50,11 +49,8 @@ final class OlderNode {
                 NeededOps.written(
                         CaFiles.CLUSTER.certificate(),
                         "0644",
-                        PlannedFleet.cells(fleet).content(ca, a -> Content.of(a.certificate()))),
-                NeededOps.written(
-                        Roles.KUBELET.path(),
-                        "0600",
-                        PlannedFleet.cells(fleet).content(kubeconfig, content -> content)),
+                        fleet.cells().content(ca, a -> Content.of(a.certificate()))),
+                NeededOps.written(Roles.KUBELET.path(), "0600", fleet.cells().content(kubeconfig, content -> content)),
                 NeededOps.written(run.config(), "0600", Content.of(KubeadmDocuments.join(cluster, seen.host(), ""))),
                 new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART));
     }

@@ -10,9 +10,8 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
-import io.kha.internal.step.FleetCache;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -61,13 +60,13 @@ public final class SettingNotes {
     /** The lines before the first change. */
     public static Optional<Set<String>> original(SettingGroup group, Seen seen, Fleet fleet) {
         return Settled.unlessPending(() -> document(group, seen, fleet))
-                .flatMap(text -> FleetCache.get(fleet, text, () -> SettingLines.in(text, fleet.cluster())))
+                .flatMap(text -> fleet.cached(text, () -> SettingLines.in(text, fleet.cluster())))
                 .map(settings -> settings.lines(group));
     }
 
     /** What the definition says. */
     public static SettingLines wanted(Fleet fleet) {
-        return FleetCache.get(fleet, SettingLines.class, () -> SettingLines.of(fleet.cluster()));
+        return fleet.cached(SettingLines.class, () -> SettingLines.of(fleet.cluster()));
     }
 
     /** What the definition says of a node. */

@@ -4,9 +4,7 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.BridgeCni;
-import io.kha.internal.step.FleetCache;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -69,7 +67,7 @@ final class BridgeMtu {
         return fleet.cluster()
                 .network()
                 .mtu()
-                .or(() -> FleetCache.forRun(fleet, BridgeMtu.class, () -> smallest(PlannedFleet.advisory(fleet))));
+                .or(() -> fleet.cachedForRun(BridgeMtu.class, () -> smallest(fleet.advisory())));
     }
 
     /** What a plan says of a node that gets another MTU. */

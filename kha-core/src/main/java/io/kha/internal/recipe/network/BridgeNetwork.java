@@ -13,15 +13,14 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.PodSubnets;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -122,7 +121,7 @@ public final class BridgeNetwork extends NamedStep {
             var serving = fleet.cluster().leaving().stream()
                     .filter(host -> Leaving.runsPods(host, fleet))
                     .toList();
-            return FleetCache.forRun(fleet, List.of(Table.class, serving), () -> {
+            return fleet.cachedForRun(List.of(Table.class, serving), () -> {
                 var families = IpFamily.of(fleet.cluster()).stream()
                         .map(family -> assigned(fleet, family, serving))
                         .toList();

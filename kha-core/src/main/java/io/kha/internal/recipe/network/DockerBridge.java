@@ -14,13 +14,12 @@ import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -126,7 +125,7 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
 
     @Override
     public Review review() {
-        return new Review(Topic.NETWORK, plan -> withoutHairpin(PlannedFleet.advisory(plan.fleet())));
+        return new Review(Topic.NETWORK, plan -> withoutHairpin(plan.fleet().advisory()));
     }
 
     /** Only a warning, because the correction restarts Docker, which stops all pods of the node. */
@@ -196,7 +195,7 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
         if (!Flanneld.isUsed(cluster)) {
             return List.of();
         }
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         var before = now.text(BEFORE);
         var ops = DockerSettings.read(seen.text(DockerSettings.PATH))
                 .filter(settings -> settings.has("bridge", "none")

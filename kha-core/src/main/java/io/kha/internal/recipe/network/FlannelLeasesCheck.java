@@ -13,11 +13,10 @@ import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
+import io.kha.internal.step.Scope;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -45,7 +44,7 @@ public final class FlannelLeasesCheck extends NamedCheck implements ClassifyingC
     @Override
     public List<Read<?>> reads(Scope scope) {
         return scope.cluster().etcdMembers().contains(scope.host())
-                ? List.of(HostAddresses.READ, leases(scope.cluster(), PlannedFleet.inventory(scope)))
+                ? List.of(HostAddresses.READ, leases(scope.cluster(), scope.inventory()))
                 : List.of(HostAddresses.READ);
     }
 
@@ -56,7 +55,7 @@ public final class FlannelLeasesCheck extends NamedCheck implements ClassifyingC
             return List.of();
         }
         var told = fleet.answering(cluster.etcdMembers()).stream()
-                .map(member -> fleet.seen(member).get(leases(cluster, PlannedFleet.inventory(fleet))))
+                .map(member -> fleet.seen(member).get(leases(cluster, fleet.inventory())))
                 .filter(CommandAnswer::ok)
                 .findFirst();
         if (told.isEmpty()) {

@@ -4,10 +4,9 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -22,7 +21,7 @@ public final class FlannelNetworkStored extends FixedReadsStep {
         super(
                 StepId.BINARIES_FLANNEL_NETWORK,
                 "etcd has flanneld's network",
-                scope -> List.of(stored(Etcdctl.of(scope.cluster(), PlannedFleet.inventory(scope)))));
+                scope -> List.of(stored(Etcdctl.of(scope.cluster(), scope.inventory()))));
     }
 
     private static Read.Command stored(Etcdctl etcdctl) {
@@ -33,7 +32,7 @@ public final class FlannelNetworkStored extends FixedReadsStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var etcdctl = Etcdctl.of(fleet.cluster(), PlannedFleet.inventory(fleet));
+        var etcdctl = Etcdctl.of(fleet.cluster(), fleet.inventory());
         var network = Flanneld.network(fleet.cluster());
         if (fleet.answering(fleet.cluster().etcdMembers()).indexOf(seen.host()) > 0
                 || seen.get(stored(etcdctl)).out().strip().equals(network)) {

@@ -10,8 +10,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Retry;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import java.util.List;
@@ -51,7 +50,7 @@ public final class SharedResolver {
             return List.of();
         }
         var name = Release.of(cluster).kubeletConfigMap();
-        return Known.asked(() -> ApiLists.value(PlannedFleet.advisory(fleet), ApiLists.configMap(name), "kubelet"))
+        return Known.asked(() -> ApiLists.value(fleet.advisory(), ApiLists.configMap(name), "kubelet"))
                 .filter(fields -> fields.lines().anyMatch(FIELD::equals))
                 .map(_ -> List.of(Retry.after(Diagnostic.error(
                         NetworkFits.names(lacking),

@@ -6,17 +6,16 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Engine;
@@ -37,19 +36,16 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
     public List<Read<?>> reads(Scope scope) {
         var notes = List.<Read<?>>of(Read.text(Notes.PINNED_IMAGES), ArrivingImages.NOTE, ArrivingImages.SINCE_BOOT);
         return scope.cluster().images().archives().isEmpty()
-                        && PlannedFleet.inventory(scope).archives().isEmpty()
+                        && scope.inventory().archives().isEmpty()
                 ? notes
                 : Lists.concat(
-                        notes,
-                        Machine.reads(PlannedFleet.inventory(scope)),
-                        List.of(ArrivingImages.images(scope.cluster())));
+                        notes, Machine.reads(scope.inventory()), List.of(ArrivingImages.images(scope.cluster())));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var whole = PlannedFleet.inventory(fleet).archives().isEmpty()
-                ? Set.<String>of()
-                : ArrivingImages.whole(seen, fleet.cluster());
+        var whole =
+                fleet.inventory().archives().isEmpty() ? Set.<String>of() : ArrivingImages.whole(seen, fleet.cluster());
         return decide(seen, fleet, whole, "images are missing");
     }
 
@@ -61,7 +57,7 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
 
     private static Decision decide(Seen seen, Fleet fleet, Set<String> whole, String reason) {
         var cluster = fleet.cluster();
-        if (PlannedFleet.inventory(fleet).archives().isEmpty()
+        if (fleet.inventory().archives().isEmpty()
                 && (!cluster.images().archives().isEmpty()
                         || cluster.downloads().flatMap(Downloads::bundle).isPresent())) {
             return Decision.satisfied(); // the job has not read the archives
@@ -70,7 +66,7 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
         var loads = new ArrayList<Op>();
         var all = new TreeSet<String>();
         var pinned = new TreeSet<String>();
-        var inventory = PlannedFleet.inventory(fleet);
+        var inventory = fleet.inventory();
         for (var archive : (inventory.archives().isEmpty() ? inventory : Machine.files(seen, inventory)).archives()) {
             var needed = archive.images().stream()
                     .filter(name -> ImageNames.isNeeded(name, seen.host(), cluster))

@@ -8,14 +8,13 @@ import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Engine;
@@ -72,7 +71,7 @@ public final class ImagesPulled extends NamedStep implements MaintenanceStep {
         var cluster = fleet.cluster();
         boolean pulls = pulls(cluster) && Where.isNode(cluster, seen.host());
         boolean isNew = pulls && !seen.get(Roles.KUBELET).exists();
-        if (forUpgrade != (pulls && !isNew && Pending.upgrade(PlannedFleet.advisory(fleet)))) {
+        if (forUpgrade != (pulls && !isNew && Pending.upgrade(fleet.advisory()))) {
             return Decision.satisfied();
         }
         return pulled(isNew || (forUpgrade && !ContainerdPlaced.isBehind(seen, fleet)), seen, fleet, whole, reason);
@@ -87,7 +86,7 @@ public final class ImagesPulled extends NamedStep implements MaintenanceStep {
     private static Decision pulled(boolean due, Seen seen, Fleet fleet, Supplier<Set<String>> whole, String reason) {
         var cluster = fleet.cluster();
         var names = new ArrayList<>(due ? needed(seen, cluster) : List.of());
-        PlannedFleet.inventory(fleet).archives().stream()
+        fleet.inventory().archives().stream()
                 .flatMap(archive -> archive.images().stream())
                 .forEach(archived -> names.removeIf(name -> is(archived, name, cluster)));
         var missing = names.stream()

@@ -19,16 +19,15 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.render.UnitFiles;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.userfiles.ProgramFolder;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Content;
@@ -92,15 +91,15 @@ public final class KubernetesFiles extends NamedStep {
         var reads = new ArrayList<Read<?>>(
                 List.of(Read.text(UNIT), Read.text(UnitFiles.KUBEADM_DROP_IN), new Read.Unit("kubelet.service")));
         reads.addAll(Lists.concat(KeptPrograms.READS, KeptPrograms.KUBECTL, List.of(KeptPrograms.KUBEADM)));
-        reads.addAll(Machine.reads(PlannedFleet.inventory(scope)));
-        if (wantsCrictl(scope.cluster(), PlannedFleet.inventory(scope))) {
+        reads.addAll(Machine.reads(scope.inventory()));
+        if (wantsCrictl(scope.cluster(), scope.inventory())) {
             reads.add(CRICTL);
         }
         if (scope.cluster().holdsVersion(scope.host())) {
             reads.add(KubernetesPresent.KUBELET);
         }
         reads.addAll(CalicoPlugins.reads(scope.cluster()));
-        places(PlannedFleet.inventory(scope)).values().forEach(path -> reads.add(Read.file(path)));
+        places(scope.inventory()).values().forEach(path -> reads.add(Read.file(path)));
         return List.copyOf(reads);
     }
 
@@ -109,7 +108,7 @@ public final class KubernetesFiles extends NamedStep {
         if (!sent(fleet.cluster())) {
             return Decision.satisfied();
         }
-        var programs = Machine.files(seen, PlannedFleet.inventory(fleet)).programs();
+        var programs = Machine.files(seen, fleet.inventory()).programs();
         var lacking = lacking(fleet);
         if (lacking.isPresent()) {
             return lacking.get();
@@ -130,7 +129,7 @@ public final class KubernetesFiles extends NamedStep {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        if (wantsCrictl(fleet.cluster(), PlannedFleet.inventory(fleet))
+        if (wantsCrictl(fleet.cluster(), fleet.inventory())
                 && (!Roles.isNode(seen) || Pending.moveToContainerd(seen, fleet.cluster()))
                 && seen.get(CRICTL).exit() == CommandAnswer.NO_PROGRAM) {
             return Reported.refused(
@@ -146,7 +145,7 @@ public final class KubernetesFiles extends NamedStep {
                                     " with a directory that has crictl next to kubeadm"));
         }
         var ops = new ArrayList<Op>();
-        places(PlannedFleet.inventory(fleet)).forEach((name, path) -> {
+        places(fleet.inventory()).forEach((name, path) -> {
             var program = programs.get(name);
             var waits = upgrade && name.equals("kubelet"); // until the node is drained
             if (program != null && !waits && !CalicoPlugins.has(seen, fleet.cluster(), name, path)) {
@@ -190,8 +189,8 @@ public final class KubernetesFiles extends NamedStep {
     public static Optional<Decision> lacking(Fleet fleet) {
         var source = fleet.cluster().programs();
         return ProgramFolder.needed(fleet.cluster().binaries(), fleet.cluster().serviceProxy()).stream()
-                .filter(name -> sent(fleet.cluster())
-                        && !PlannedFleet.inventory(fleet).programs().containsKey(name))
+                .filter(name ->
+                        sent(fleet.cluster()) && !fleet.inventory().programs().containsKey(name))
                 .findFirst()
                 .map(name -> Decision.refused(
                         "programs",
@@ -201,7 +200,7 @@ public final class KubernetesFiles extends NamedStep {
 
     /** Replaces the host's kubeadm if kha sends another. */
     public static List<Op> kubeadm(Seen seen, Fleet fleet) {
-        var ours = Machine.files(seen, PlannedFleet.inventory(fleet)).programs().get("kubeadm");
+        var ours = Machine.files(seen, fleet.inventory()).programs().get("kubeadm");
         var cluster = fleet.cluster();
         return ours == null || (KeptPrograms.on(seen, cluster) && !KeptPrograms.lacksKubeadm(seen, cluster))
                 ? List.of()
@@ -210,7 +209,7 @@ public final class KubernetesFiles extends NamedStep {
 
     /** Replaces the host's kubelet if kha sends another. */
     public static List<Op> kubelet(Seen seen, Fleet fleet) {
-        var ours = Machine.files(seen, PlannedFleet.inventory(fleet)).programs().get("kubelet");
+        var ours = Machine.files(seen, fleet.inventory()).programs().get("kubelet");
         var path = "/usr/bin/kubelet";
         return ours == null
                         || !seen.file(path).isFile()

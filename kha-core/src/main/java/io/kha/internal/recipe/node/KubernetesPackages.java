@@ -16,14 +16,13 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.AptPackages;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -78,7 +77,7 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
         }
         var names = new ArrayList<>(HELD);
         if (KubernetesFiles.sent(cluster) && !KeptPrograms.on(seen, cluster)) { // kha writes over their files too
-            var sent = PlannedFleet.inventory(fleet).programs().keySet();
+            var sent = fleet.inventory().programs().keySet();
             names.addAll(sent.contains("cni/loopback") ? List.of("kubernetes-cni") : List.of());
             names.addAll(sent.contains("crictl") ? List.of("cri-tools") : List.of());
         }

@@ -9,13 +9,12 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -40,7 +39,7 @@ public final class MasterRoles extends FixedReadsStep implements MaintenanceStep
 
     @Override
     public Decision decide(Seen seen, Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var nodes = ApiLists.items(fleet, ApiLists.NODES);
         var marked = nodes.stream().filter(ApiLists::isMaster).toList();
         var cluster = fleet.cluster();
@@ -80,7 +79,7 @@ public final class MasterRoles extends FixedReadsStep implements MaintenanceStep
             ops.add(ApiLists.merge(
                     "give " + master + " the label " + (tainting ? "and the taint " : "") + "of a master",
                     ApiLists.node(master).path(),
-                    PlannedFleet.cells(fleet).content(patch, content -> content),
+                    fleet.cells().content(patch, content -> content),
                     ApiLists.NODES));
         }
         return Decision.of("the Node object was recreated without its control plane role", ops);

@@ -10,10 +10,10 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.List;
 

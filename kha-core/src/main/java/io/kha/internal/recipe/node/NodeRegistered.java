@@ -7,12 +7,11 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -34,7 +33,7 @@ public final class NodeRegistered extends FixedReadsStep implements MaintenanceS
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var host = seen.host();
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         if (!Roles.isNode(now.seen(host))
                 || !now.seen(host).unit(Names.KUBELET).isActive()
                 || !fleet.answers(Fleet.API)

@@ -14,14 +14,12 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -58,7 +56,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
     /** Decides on the nodes as they are now, and adds those that the plan makes anew. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var cluster = fleet.cluster();
         var nodes = known(now);
         var used = !cluster.pools().isEmpty() || cluster.mastersRunPods();
@@ -76,7 +74,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
 
     /** The hosts that were nodes when this run began, while the API did not tell of them. Their first labels may end pods too. */
     private static List<Host> unseen(Fleet fleet, Supplier<List<Host>> atFirst) {
-        return FleetCache.forRun(fleet, NodesMarked.class, atFirst);
+        return fleet.cachedForRun(NodesMarked.class, atFirst);
     }
 
     private boolean mayDiffer(Host host, Map<String, JsonNode> nodes, Fleet now) {
@@ -119,10 +117,10 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
                 words.isEmpty()
                         ? "record on " + host + " which labels and taints come from the definition"
                         : String.join("; ", words),
-                PlannedFleet.cells(fleet).content(patch, content -> content));
+                fleet.cells().content(patch, content -> content));
         if (restoring
                 || (marks.areFirst() && !unseen(fleet, List::of).contains(host))
-                || losses(host, marks, PlannedFleet.advisory(fleet)).isEmpty()) {
+                || losses(host, marks, fleet.advisory()).isEmpty()) {
             return List.of(op);
         }
         // A plan that could not see the node or its pods names no loss. It lacks this request too, so its apply stops

@@ -13,12 +13,11 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.render.KubeRouter;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.userfiles.AllManifests;
 import io.kha.internal.userfiles.ManifestImages;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -94,7 +93,7 @@ public final class PulledImages {
                         .distinct()
                         .forEach(all::add));
         if (Flannel.inPods(cluster)) {
-            var pods = Flannel.Pods.of(cluster, PlannedFleet.inventory(fleet));
+            var pods = Flannel.Pods.of(cluster, fleet.inventory());
             if (cluster.network().image().isEmpty()) {
                 others.add(pods.image());
             }

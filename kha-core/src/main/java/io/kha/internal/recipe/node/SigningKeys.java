@@ -17,14 +17,13 @@ import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.userfiles.ArmouredKey;
 import io.kha.internal.userfiles.KeyExpiry;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -105,7 +104,7 @@ public final class SigningKeys extends NamedCheck {
 
     /** Read once for all hosts. */
     private static Optional<Key> given(Fleet fleet) {
-        return FleetCache.get(fleet, Key.class, () -> given(fleet.cluster()));
+        return fleet.cached(Key.class, () -> given(fleet.cluster()));
     }
 
     /** Whether the definition's key for Kubernetes' packages has expired. */

@@ -14,7 +14,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Finding;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.Comparator;

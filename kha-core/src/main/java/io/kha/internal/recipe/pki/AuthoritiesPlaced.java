@@ -12,13 +12,12 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.FileState;
@@ -90,7 +89,7 @@ public final class AuthoritiesPlaced extends NamedStep {
                         "no master that answers has " + ca.key(),
                         Remedies.of("restore the key on one master")
                                 .orAfter(", ", "or give the CA: ", Remedy.CLUSTER_CA)
-                                .or(dropUnused(ca, PlannedFleet.advisory(fleet))));
+                                .or(dropUnused(ca, fleet.advisory())));
             }
             var lost = lost(fleet, ca);
             if (lost.isPresent()) {
@@ -201,7 +200,7 @@ public final class AuthoritiesPlaced extends NamedStep {
                 || !key.mode().equals("0600")
                 || !key.owner().equals(NeededOps.ROOT)) {
             ops.add(NeededOps.written(
-                    ca.key(), "0600", PlannedFleet.cells(fleet).content(ca.cell(fleet), a -> Content.of(a.key()))));
+                    ca.key(), "0600", fleet.cells().content(ca.cell(fleet), a -> Content.of(a.key()))));
         }
         if (!readable(certificate)) {
             ops.add(NeededOps.written(ca.certificate(), "0644", ca.trusted(fleet)));

@@ -17,12 +17,11 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Cells.Cell;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Source;
 import io.kha.internal.util.LineEndings;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
 import java.util.Comparator;
@@ -199,7 +198,7 @@ public enum CaFiles {
 
     /** What a host without the key has to trust: the CA, or both CAs of a rotation. */
     public Content trusted(Fleet fleet) {
-        return PlannedFleet.cells(fleet).content(cell(fleet), ca -> Content.of(bundle(ca, fleet)));
+        return fleet.cells().content(cell(fleet), ca -> Content.of(bundle(ca, fleet)));
     }
 
     /** The same as text, given the CA that signs. */

@@ -12,10 +12,9 @@ import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Cells.Cell;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -45,7 +44,7 @@ public final class EncryptionFile {
             return List.of();
         }
         if (isOnlyPlanned(seen)) {
-            return ControlPlane.existing(PlannedFleet.advisory(fleet)).isPresent()
+            return ControlPlane.existing(fleet.advisory()).isPresent()
                     ? List.of(EncryptionConfig.PLAIN, EncryptionConfig.OWN)
                     : EncryptionConfig.names(cluster);
         }
@@ -93,8 +92,7 @@ public final class EncryptionFile {
             return ClusterParts.asBuilt(
                     cluster, new BuiltWith(ClusterParts.builtWith(cluster).defaults(), made));
         });
-        return List.of(NeededOps.written(
-                path, "0600", PlannedFleet.cells(fleet).content(withKey, content.andThen(Content::of))));
+        return List.of(NeededOps.written(path, "0600", fleet.cells().content(withKey, content.andThen(Content::of))));
     }
 
     /** The file that a master's apiserver is told to read. */

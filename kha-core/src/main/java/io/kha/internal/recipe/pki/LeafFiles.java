@@ -9,9 +9,8 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Cells.Cell;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -47,7 +46,7 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
      */
     public static Duration renewBefore(Seen seen, Fleet fleet) {
         var pki = fleet.cluster().pki();
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         // The masters need not wait for a worker's certificates.
         boolean upgrade = Known.orElse(
                 () -> Pending.unitUpgrade(UnitProgram.KUBELET, now.seen(seen.host()), now.cluster())
@@ -126,8 +125,7 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
                 "a new certificate",
                 making -> CaFiles.issuer(making, fleet.cluster())
                         .extended(making.value(ca.cell(fleet)), wanted, has, making.now()));
-        return List.of(NeededOps.written(
-                certificate(), "0644", PlannedFleet.cells(fleet).content(cell, Content::of)));
+        return List.of(NeededOps.written(certificate(), "0644", fleet.cells().content(cell, Content::of)));
     }
 
     /** The operations that make a new certificate. */
@@ -149,12 +147,9 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
         if (seen.get(Read.text(certificate())).exists()) {
             ops.add(new Op.Remove(certificate()));
         }
+        ops.add(NeededOps.written(key(), keyMode(seen), fleet.cells().content(cell, leaf -> Content.of(leaf.key()))));
         ops.add(NeededOps.written(
-                key(), keyMode(seen), PlannedFleet.cells(fleet).content(cell, leaf -> Content.of(leaf.key()))));
-        ops.add(NeededOps.written(
-                certificate(),
-                "0644",
-                PlannedFleet.cells(fleet).content(cell, leaf -> Content.of(leaf.certificate()))));
+                certificate(), "0644", fleet.cells().content(cell, leaf -> Content.of(leaf.certificate()))));
         return ops;
     }
 }

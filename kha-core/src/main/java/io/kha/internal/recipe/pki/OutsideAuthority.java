@@ -5,7 +5,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.base.CommandOutput;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.nio.file.Path;

@@ -15,15 +15,14 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.HostFileReaders;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
@@ -149,7 +148,7 @@ public final class OwnEncryption {
 
     /** Refuses to take from a running apiserver the key with which it writes. An earlier step that replaces the file has named the loss. */
     public static Optional<Decision> refusal(Seen seen, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         var writing = lost(now, fleet.cluster()).stream()
                 .filter(Key::writes)
                 .map(key -> key.name() + " for " + key.resource())

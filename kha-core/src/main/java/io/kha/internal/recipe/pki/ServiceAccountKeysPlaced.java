@@ -9,11 +9,10 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Cells.Cell;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
@@ -100,12 +99,9 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep {
                 .map(master -> fleet.seen(master).text(PUBLIC));
         return Decision.change(
                 "the keys are missing",
+                NeededOps.written(KEY, "0600", fleet.cells().content(cell, k -> Content.of(k.privateKey()))),
                 NeededOps.written(
-                        KEY, "0600", PlannedFleet.cells(fleet).content(cell, k -> Content.of(k.privateKey()))),
-                NeededOps.written(
-                        PUBLIC,
-                        "0600",
-                        PlannedFleet.cells(fleet).content(cell, k -> Content.of(both.orElse(k.publicKey())))));
+                        PUBLIC, "0600", fleet.cells().content(cell, k -> Content.of(both.orElse(k.publicKey())))));
     }
 
     private static Cell<ServiceAccountKeys> cell(Fleet fleet, Optional<Host> keeper) {

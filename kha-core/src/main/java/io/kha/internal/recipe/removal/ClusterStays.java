@@ -11,12 +11,11 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 
@@ -43,8 +42,7 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
         if (holding.isEmpty()
                 || FoundingAllowed.hasKeysForExistingEtcd(fleet)
                 || (holding.stream().noneMatch(host -> fleet.answers(host) && Roles.isMaster(fleet.seen(host)))
-                        && (ControlPlane.canBeStarted(PlannedFleet.advisory(fleet))
-                                || ControlPlane.hasJoinedMember(fleet)))
+                        && (ControlPlane.canBeStarted(fleet.advisory()) || ControlPlane.hasJoinedMember(fleet)))
                 || (ControlPlane.existing(fleet).isPresent()
                         && ControlPlane.existingEtcd(fleet).isPresent())) {
             return adoptedFirst(fleet);

@@ -4,10 +4,10 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 

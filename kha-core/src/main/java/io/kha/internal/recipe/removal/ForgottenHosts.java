@@ -21,12 +21,11 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
-import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -95,8 +94,7 @@ final class ForgottenHosts {
         var dropped = History.of(fleet).entries().stream()
                 .takeWhile(entry -> !entry.ended())
                 .flatMap(entry ->
-                        Edits.between(entry.form(), NormalForm.of(fleet.cluster(), PlannedFleet.inventory(fleet)))
-                                .stream())
+                        Edits.between(entry.form(), NormalForm.of(fleet.cluster(), fleet.inventory())).stream())
                 .filter(edit -> edit.subject().matches("(masters|etcd\\.members)\\..*"))
                 .flatMap(edit -> edit.hosts().stream())
                 .collect(Collectors.toSet());

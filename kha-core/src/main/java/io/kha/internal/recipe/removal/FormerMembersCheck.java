@@ -8,9 +8,9 @@ import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.List;
 

@@ -11,14 +11,13 @@ import io.kha.internal.recipe.pki.EtcdClientCertificate;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
@@ -85,7 +84,7 @@ final class LeavesRenewed extends NamedStep implements MaintenanceStep {
         }
         var member = new EtcdMember(cluster, host, sentEarlier(seen));
         if (!Collections.disjoint(due, EtcdCertificates.leaves(host))
-                && member.healthy(PlannedFleet.advisory(fleet).seen(host))) {
+                && member.healthy(fleet.advisory().seen(host))) {
             ops.add(member.awaitHealthy()); // so a bad certificate stays on one member
         }
         return Decision.of("a certificate has expired, or expires soon", ops);

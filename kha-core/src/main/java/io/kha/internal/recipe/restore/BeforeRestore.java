@@ -4,10 +4,9 @@ import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +43,7 @@ record BeforeRestore(Restore restore) implements SnapshotOccasion {
     /** Other restores can be undone. Once a member is wiped, the others may have older data than its snapshot. */
     @Override
     public boolean isIrreversible(Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         return now.answering(now.cluster().etcdMembers()).stream()
                         .map(now::seen)
                         .filter(member -> member.get(RestoreProgress.BEGUN).exists())

@@ -18,8 +18,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -93,7 +92,7 @@ record FormerCluster(String text) {
                             || seen.file(Notes.ETCD_FORMED).exists())
                     .forEach(seen -> peers.add(EtcdMembership.peer(seen.host(), cluster)));
             if (cluster.etcd().isStacked() && !peers.isEmpty()) {
-                var own = History.of(PlannedFleet.advisory(fleet));
+                var own = History.of(fleet.advisory());
                 var names = cluster.masters().stream().map(Host::name).toList();
                 // Masters without a history get the backup's when the run begins.
                 Restore.masters(

@@ -26,8 +26,8 @@ import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Area;
 import io.kha.internal.step.Declaration;
 import io.kha.internal.step.Deferred;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InRestore;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
@@ -35,7 +35,6 @@ import io.kha.internal.step.StepSeries;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Op;
@@ -76,7 +75,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
         if (refused) {
             return "if one of these pending edits is the cause, revert it until the restore has ended: ";
         }
-        return PlannedFleet.leavesEdits(fleet, Fleet.API)
+        return fleet.leavesEdits(Fleet.API)
                 ? "these pending edits wait for the next apply, except for any part that this plan's work shows: "
                 : "the restore applies these pending edits, except for maintenance and what a warning names: ";
     }
@@ -99,7 +98,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                         || Known.asked(() -> nodes.stream().anyMatch(this::isEdited))
                                 .orElse(false));
         // A saved plan that took the edits still does when it is resumed, though the hosts that it set up are not new.
-        boolean taken = fleet instanceof PlannedFleet it && it.isApplying() && !PlannedFleet.leavesEdits(it, Fleet.API);
+        boolean taken = fleet.isApplying() && !fleet.leavesEdits(Fleet.API);
         boolean leaves = mayLeave
                 && !taken
                 && (settings || !edits.isEmpty())
@@ -156,7 +155,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                 if (nowhere || (unchanged.contains(host) && (custom ? afterLeft : taken == InRestore.ON_NEW_HOSTS))) {
                     plan.requests().left().add(here);
                 }
-                boolean left = PlannedFleet.postpones(fleet, here);
+                boolean left = fleet.postpones(here);
                 if ((left || asked) && (custom || (running.contains(host) && isDue(step, host)))) {
                     work.add(Area.words(step.id(), step.title()));
                 }

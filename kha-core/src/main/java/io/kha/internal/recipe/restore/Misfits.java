@@ -13,9 +13,8 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -80,8 +79,7 @@ record Misfits(Restore restore, Fleet fleet) {
         return fleet.cluster().masters().contains(seen.host())
                 ? RestoredKeys.differing(restore, seen, fleet.cluster()).stream()
                         .anyMatch(BackupContents.PATHS::contains)
-                : !new RestoredTrust(restore, PlannedFleet.advisory(fleet).seen(seen.host()), fleet.cluster())
-                        .suffices();
+                : !new RestoredTrust(restore, fleet.advisory().seen(seen.host()), fleet.cluster()).suffices();
     }
 
     private Optional<String> ofMaster(Seen seen, String patch) {

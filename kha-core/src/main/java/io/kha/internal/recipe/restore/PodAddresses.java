@@ -4,8 +4,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -40,7 +39,7 @@ final class PodAddresses {
         var cluster = fleet.cluster();
         if (!Roles.isNode(seen)
                 || reads(cluster).isEmpty()
-                || !PlannedFleet.advisory(fleet).seen(seen.host()).get(IPAM).ok()) {
+                || !fleet.advisory().seen(seen.host()).get(IPAM).ok()) {
             return List.of();
         }
         long second = restore.backup()

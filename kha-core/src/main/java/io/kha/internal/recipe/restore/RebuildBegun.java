@@ -4,11 +4,11 @@ import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 

@@ -18,13 +18,12 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
@@ -124,7 +123,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
         return Optional.of(Remedies.of(
                         "masters that an earlier restore has dropped must not come back: ",
                         without(host, List.of(), fleet.cluster(), true)))
-                .filter(_ -> dropped && kind() == Kind.RESTORE && !PlannedFleet.refuses(fleet, host));
+                .filter(_ -> dropped && kind() == Kind.RESTORE && !fleet.refuses(host));
     }
 
     static Remedies noteRemoved(List<Host> members) {

@@ -14,12 +14,11 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.Optional;
@@ -95,7 +94,7 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
         if (urls.isEmpty()) {
             return Optional.empty();
         }
-        var said = seen.get(Read.passing(Etcdctl.of(cluster, PlannedFleet.inventory(fleet))
+        var said = seen.get(Read.passing(Etcdctl.of(cluster, fleet.inventory())
                 .command(urls, "endpoint", "health")
                 .toArray(String[]::new)));
         // A member under an alarm is called unhealthy, but has answered.

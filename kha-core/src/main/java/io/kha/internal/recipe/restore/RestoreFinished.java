@@ -12,13 +12,14 @@ import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,12 @@ public final class RestoreFinished extends FixedReadsStep
         implements MaintenanceStep, ClassifyingCheck, NeedsControlPlane {
     public RestoreFinished() {
         super(StepId.ETCD_WHOLE, "no restore is under way", RestoreProgress.READS);
+    }
+
+    /** As a step and as a check, this class inherits the method twice. */
+    @Override
+    public List<Read<?>> reads(io.kha.step.Scope scope) {
+        return RestoreProgress.READS;
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

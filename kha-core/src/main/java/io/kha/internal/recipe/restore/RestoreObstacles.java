@@ -13,9 +13,8 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +41,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         missing(reasons);
         definition(reasons);
         keysOnMasters(reasons);
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var only = fleet.cluster().leaving().stream()
                 .filter(host -> Ownership.hasName(host, now) && Roles.isMaster(now.seen(host)))
                 .toList();
@@ -93,7 +92,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
     private void definition(RestoreReasons reasons) {
         var cluster = fleet.cluster();
         var contents = restore.contents();
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         // Patch releases share their data. But one that no master runs would be an upgrade.
         var running = FormerCluster.versions(now);
         boolean runs = running.isEmpty()
@@ -164,7 +163,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
     }
 
     private void keysOnMasters(RestoreReasons reasons) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var ownership = new Ownership(fleet);
         var differing = new TreeMap<String, List<Host>>();
         for (var master : fleet.answering(fleet.cluster().masters())) {

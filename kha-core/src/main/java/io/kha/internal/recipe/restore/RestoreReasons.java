@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.restore;
 
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

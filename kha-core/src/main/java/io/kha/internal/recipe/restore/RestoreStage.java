@@ -32,14 +32,13 @@ import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RunState;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -176,7 +175,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
         var committed = progress.isCommitted(restore.id());
         // Giving up stops nothing, so it would not join this script, which would end what it starts.
         if (restore.kind() == Restore.Kind.GIVE_UP && !committed) {
-            var now = PlannedFleet.advisory(fleet);
+            var now = fleet.advisory();
             for (var master : now.answering(fleet.cluster().masters())) {
                 if (now.seen(master).get(STOPPING).status() == RunState.Status.RUNNING) {
                     var what = "the restore is still stopping the control plane";
@@ -262,13 +261,12 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
             ops.addAll(PodAddresses.release(restore, seen, fleet));
         }
         if (cluster.etcdMembers().contains(seen.host()) && !cluster.etcd().isStacked()) {
-            if (Runtimes.runsEtcd(cluster)
-                    || EtcdContainer.isToBecomeUnit(seen, cluster, PlannedFleet.inventory(fleet))) {
+            if (Runtimes.runsEtcd(cluster) || EtcdContainer.isToBecomeUnit(seen, cluster, fleet.inventory())) {
                 ops.addAll(
                         seen.get(EtcdContainer.READ).exists()
                                 ? NeededOps.containerRemoved(EtcdContainer.NAME)
                                 : List.of());
-            } else if (new EtcdMember(cluster, seen.host(), PlannedFleet.inventory(fleet)).runs(seen)) {
+            } else if (new EtcdMember(cluster, seen.host(), fleet.inventory()).runs(seen)) {
                 ops.add(new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.STOP));
             }
         }

@@ -16,9 +16,8 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.EtcdUser;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
@@ -88,8 +87,7 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
 
     private List<Op> etcdutl() {
         var cluster = fleet.cluster();
-        var etcdutl =
-                Machine.files(seen, PlannedFleet.inventory(fleet)).programs().get("etcdutl");
+        var etcdutl = Machine.files(seen, fleet.inventory()).programs().get("etcdutl");
         return etcdutl == null || Runtimes.runsEtcd(cluster)
                 ? List.of()
                 : NeededOps.file(seen, ETCDUTL, "0755", etcdutl);

@@ -13,13 +13,13 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.BuiltInStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Refuses a backup that does not fit, and gives masters the backup's keys before another step would make new ones. */
-record RestoredKeys(Restore restore) implements Step, Reviewer {
+record RestoredKeys(Restore restore) implements BuiltInStep, Reviewer {
     static final String FOLDER = "/etc/kubernetes/";
 
     @Override

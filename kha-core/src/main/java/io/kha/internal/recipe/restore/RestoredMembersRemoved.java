@@ -4,11 +4,10 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Read;
@@ -44,7 +43,7 @@ record RestoredMembersRemoved(Step ordinary) implements MaintenanceStep {
         var voters = Apiservers.existing(fleet).stream()
                 .filter(master -> progress.has(fleet.seen(master), "member"))
                 .toList();
-        var etcdctl = Etcdctl.of(cluster, PlannedFleet.inventory(fleet));
+        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         var dead = Stream.concat(
                         progress.members().stream()
                                 .filter(master -> !progress.has(master, "member")

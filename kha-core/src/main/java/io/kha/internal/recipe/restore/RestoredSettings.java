@@ -6,8 +6,8 @@ import io.kha.internal.recipe.backup.SavedHistory;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Rewrite;
-import io.kha.step.Fleet;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -6,14 +6,14 @@ import io.kha.Rotation;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.BuiltInStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalOp;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Base64Text;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Brings the authorities in ConfigMaps and Secrets to a stage. An annotation notes the end, so that no decision reads a Secret. */
-record AuthoritiesPublished(Rotation stage, String title) implements Step {
+record AuthoritiesPublished(Rotation stage, String title) implements BuiltInStep {
     /** Apiservers add their authorities to this ConfigMap, but never take one out. */
     private static final Read.Api EXTENSIONS =
             new Read.Api("/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication");

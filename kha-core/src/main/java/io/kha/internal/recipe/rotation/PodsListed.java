@@ -7,15 +7,14 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.BuiltInStep;
 import io.kha.internal.step.Cells;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
 import java.time.temporal.ChronoUnit;
@@ -28,7 +27,7 @@ import tools.jackson.databind.JsonNode;
  * Lists on the first master the pods that started before a stage gave them new credentials. So a later run restarts nothing twice, and
  * no clock decides which pods are old.
  */
-record PodsListed(Rotation stage) implements Step {
+record PodsListed(Rotation stage) implements BuiltInStep {
     /** The lines are the stage, the time with which workloads restart, and the UIDs. */
     static final Read.File LIST = Read.text(RotationStep.MARKERS + "pods");
 
@@ -82,7 +81,7 @@ record PodsListed(Rotation stage) implements Step {
                                 .collect(Collectors.joining()));
         return Decision.change(
                 "this rotation stage has not been applied here yet",
-                NeededOps.written(LIST.path(), "0644", PlannedFleet.cells(fleet).content(list, Content::of)));
+                NeededOps.written(LIST.path(), "0644", fleet.cells().content(list, Content::of)));
     }
 
     static Stream<JsonNode> withCredentials(Fleet fleet, Read.Api pods) {

@@ -12,10 +12,9 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Cells;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -147,17 +146,11 @@ record RotatedKey(Rotation.Key key) {
             ops.add(write(
                     RotationNote.SIGNER,
                     "0644",
-                    PlannedFleet.cells(fleet)
-                            .content(CaFiles.CLUSTER.cell(fleet), ca -> Content.of(ca.certificate()))));
+                    fleet.cells().content(CaFiles.CLUSTER.cell(fleet), ca -> Content.of(ca.certificate()))));
         }
+        ops.add(write(aside("new.key"), "0600", fleet.cells().content(next(fleet), pair -> Content.of(pair.key()))));
         ops.add(write(
-                aside("new.key"),
-                "0600",
-                PlannedFleet.cells(fleet).content(next(fleet), pair -> Content.of(pair.key()))));
-        ops.add(write(
-                aside("new.pem"),
-                "0644",
-                PlannedFleet.cells(fleet).content(next(fleet), pair -> Content.of(pair.certificate()))));
+                aside("new.pem"), "0644", fleet.cells().content(next(fleet), pair -> Content.of(pair.certificate()))));
         return ops;
     }
 
@@ -196,12 +189,12 @@ record RotatedKey(Rotation.Key key) {
     /** Has a master sign with the new key. */
     List<Op> sign(Seen seen, Fleet fleet) {
         var ops = new ArrayList<>(List.of(write(
-                signing(), "0600", PlannedFleet.cells(fleet).content(next(fleet), pair -> Content.of(pair.key())))));
+                signing(), "0600", fleet.cells().content(next(fleet), pair -> Content.of(pair.key())))));
         if (key == Rotation.Key.CLUSTER_CA) {
             ops.add(write(
                     RotationNote.SIGNER,
                     "0644",
-                    PlannedFleet.cells(fleet).content(next(fleet), pair -> Content.of(pair.certificate()))));
+                    fleet.cells().content(next(fleet), pair -> Content.of(pair.certificate()))));
         }
         ops.addAll(trust(Rotation.ISSUE_NEW, seen, fleet));
         return ops;
@@ -232,7 +225,7 @@ record RotatedKey(Rotation.Key key) {
 
     /** Plans name such a text, which says more than its lines of base64. */
     private static Content later(Fleet fleet, String what, Supplier<String> text) {
-        return PlannedFleet.cells(fleet).content(new Cells.Cell<>(what, what, _ -> text.get()), Content::of);
+        return fleet.cells().content(new Cells.Cell<>(what, what, _ -> text.get()), Content::of);
     }
 
     private static Op write(String path, String mode, Content content) {

@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import java.util.List;
 
 /** Warns of a rotation that is under way: until its end the cluster trusts the old keys. */

@@ -6,14 +6,13 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.Cells;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -105,6 +104,6 @@ public final class RotationKeysCopied extends NamedStep implements MaintenanceSt
                         ? Content.of(Objects.requireNonNull(
                                 from.get(Read.secret(path)).secret(), from.host() + " has lost " + path))
                         : Content.of(from.text(path)));
-        return PlannedFleet.cells(fleet).content(cell, content -> content);
+        return fleet.cells().content(cell, content -> content);
     }
 }

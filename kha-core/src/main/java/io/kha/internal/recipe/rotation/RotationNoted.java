@@ -3,12 +3,12 @@ package io.kha.internal.recipe.rotation;
 import io.kha.Rotation;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.BuiltInStep;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Set;
  *
  * @param keys what a rotation that only begins is to replace
  */
-record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) implements Step {
+record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) implements BuiltInStep {
     @Override
     public String id() {
         return (done ? StepId.STAGE_DONE : StepId.STAGE_BEGUN).in(stage);

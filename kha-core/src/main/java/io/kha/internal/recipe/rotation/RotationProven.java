@@ -6,13 +6,13 @@ import io.kha.internal.recipe.certificates.CertificatesCheck;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.BuiltInStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks a host's files, whatever the markers say: at the end of a stage, and again before the next, which may come days later. */
-record RotationProven(Rotation stage) implements Step {
+record RotationProven(Rotation stage) implements BuiltInStep {
     @Override
     public String id() {
         return StepId.STAGE_PROVEN.in(stage);
@@ -89,6 +89,6 @@ record RotationProven(Rotation stage) implements Step {
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         return unknown.why() == UnknownRead.Why.UNSETTLED
                 ? Decision.satisfied()
-                : Step.super.bound(seen, fleet, unknown);
+                : BuiltInStep.super.bound(seen, fleet, unknown);
     }
 }

@@ -18,15 +18,15 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubectlUsers;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.node.NodeFilesWhole;
+import io.kha.internal.step.BuiltInStep;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -52,7 +52,7 @@ public final class RotationRecipe {
         return Recipe.of(List.of(on(Cluster::hosts, new Answers(StepId.STAGE_ALLOWED.in(stage), "the host answers"))));
     }
 
-    private record Answers(String id, String title) implements Step {
+    private record Answers(String id, String title) implements BuiltInStep {
         @Override
         public List<Read<?>> reads(Scope scope) {
             return Ownership.READS;

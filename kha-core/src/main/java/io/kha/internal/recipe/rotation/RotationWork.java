@@ -21,9 +21,8 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -87,7 +86,7 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
         if (!keys.contains(Rotation.Key.ETCD_CA)) {
             return List.of();
         }
-        var member = new EtcdMember(cluster(), seen.host(), PlannedFleet.inventory(fleet));
+        var member = new EtcdMember(cluster(), seen.host(), fleet.inventory());
         var ops = trust(Stream.of(new RotatedKey(Rotation.Key.ETCD_CA)));
         if (cluster().etcd().isStacked()) {
             return stackedEtcd(member, ops);

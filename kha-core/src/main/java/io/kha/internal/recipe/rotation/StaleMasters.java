@@ -7,13 +7,12 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -30,7 +29,7 @@ public final class StaleMasters {
     private StaleMasters() {}
 
     public static List<String> names(Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var masters = History.keepers(fleet).stream()
                 .map(fleet::seen)
                 .filter(Roles::isMaster)

@@ -15,13 +15,12 @@ import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalOp;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -150,8 +149,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
                     "the API does not answer, so only the next plan can name the workloads",
                     ops(List.of(), later, fleet.cluster()));
         }
-        var pods = PodsListed.withCredentials(PlannedFleet.advisory(fleet), ApiLists.PODS)
-                .toList();
+        var pods = PodsListed.withCredentials(fleet.advisory(), ApiLists.PODS).toList();
         var bare = pods.stream()
                 .filter(pod -> Workload.of(pod).isEmpty()
                         && !asText(pod.at("/status/phase")).matches("Succeeded|Failed"))

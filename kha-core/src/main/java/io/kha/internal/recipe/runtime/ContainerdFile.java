@@ -6,9 +6,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
-import io.kha.internal.step.FleetCache;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +34,7 @@ public final class ContainerdFile {
 
     /** The names of the images in the definition's archives. */
     public static List<String> archived(Fleet fleet) {
-        return PlannedFleet.inventory(fleet).archives().stream()
+        return fleet.inventory().archives().stream()
                 .flatMap(archive -> archive.images().stream())
                 .toList();
     }
@@ -57,7 +55,7 @@ public final class ContainerdFile {
     /** Empty if the file is written in a way that kha cannot edit. */
     static Optional<TomlText> wanted(String text, Seen seen, Fleet fleet, boolean format4) {
         var source = new Source(text, seen.get(Roles.KUBELET).exists(), settings(seen, fleet.cluster()), format4);
-        return FleetCache.forRun(fleet, source, () -> wanted(source, fleet));
+        return fleet.cachedForRun(source, () -> wanted(source, fleet));
     }
 
     private static Optional<TomlText> wanted(Source source, Fleet fleet) {

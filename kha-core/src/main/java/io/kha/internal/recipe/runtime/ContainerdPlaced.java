@@ -18,12 +18,11 @@ import io.kha.internal.render.LoginFiles;
 import io.kha.internal.render.Templates;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -53,7 +52,7 @@ public final class ContainerdPlaced extends FixedReadsStep implements Reviewer {
         super(
                 StepId.RUNTIME_PROGRAMS,
                 "containerd and runc are installed",
-                scope -> Lists.concat(hostReads(), Machine.reads(PlannedFleet.inventory(scope))));
+                scope -> Lists.concat(hostReads(), Machine.reads(scope.inventory())));
     }
 
     /** The unit and the drop-in of a containerd that kha has sent, by their paths. Needs {@link #hostReads}. */
@@ -179,10 +178,7 @@ public final class ContainerdPlaced extends FixedReadsStep implements Reviewer {
         for (var project : ContainerdNeed.of(seen, fleet.cluster())) {
             for (var path : project.paths()) {
                 var file = Objects.requireNonNull(
-                        Machine.files(seen, PlannedFleet.inventory(fleet))
-                                .programs()
-                                .get(RuntimeProject.file(path)),
-                        path);
+                        Machine.files(seen, fleet.inventory()).programs().get(RuntimeProject.file(path)), path);
                 programs.addAll(NeededOps.file(seen, path, "0755", file));
                 sent = sent.with(path, project.atHand(fleet), file.sha256());
             }

@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Version;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 

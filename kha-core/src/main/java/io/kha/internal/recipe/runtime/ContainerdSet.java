@@ -15,19 +15,17 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
@@ -153,16 +151,14 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
                 || ContainerdRestarted.hasCopy(seen)
                 || hasKeysOfDefinition(
                         Settled.unlessPending(() -> seen.text(PATH))
-                                .orElseGet(() -> PlannedFleet.advisory(fleet)
-                                        .seen(seen.host())
-                                        .text(PATH)),
+                                .orElseGet(
+                                        () -> fleet.advisory().seen(seen.host()).text(PATH)),
                         fleet);
     }
 
     /** Several decisions on each host ask this, and most hosts have the same text. */
     private static boolean hasKeysOfDefinition(String text, Fleet fleet) {
-        return FleetCache.forRun(
-                fleet,
+        return fleet.cachedForRun(
                 List.of(OF_DEFINITION, text),
                 () -> new TomlText(text).set().stream().anyMatch(key -> OF_DEFINITION.contains(key.getLast())));
     }

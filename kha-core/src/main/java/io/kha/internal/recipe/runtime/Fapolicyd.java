@@ -4,8 +4,8 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
-import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.List;
 

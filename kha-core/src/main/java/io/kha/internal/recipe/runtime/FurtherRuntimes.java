@@ -6,7 +6,6 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.TomlText;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.step.Seen;
 import io.kha.transport.FileState;
@@ -31,7 +30,7 @@ final class FurtherRuntimes {
 
     static List<Diagnostic> problems(Reviewer.Draft plan) {
         return ContainerdSet.hosts(plan.fleet().cluster()).stream()
-                .filter(host -> !PlannedFleet.leavesEdits(plan.fleet(), host))
+                .filter(host -> !plan.fleet().leavesEdits(host))
                 .flatMap(host ->
                         Known.orElse(() -> problems(plan.fleet().seen(host), plan), List.<Diagnostic>of()).stream())
                 .toList();

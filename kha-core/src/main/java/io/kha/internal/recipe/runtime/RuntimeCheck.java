@@ -11,10 +11,9 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Engine;
@@ -60,7 +59,7 @@ public final class RuntimeCheck {
             return version(seen, fleet.cluster()); // the node gets kha's configuration
         }
         return seen.get(Roles.KUBELET).exists() // a node already works with its runtime's version
-                ? ofNode(PlannedFleet.advisory(fleet).seen(seen.host())).or(() -> pluginFolder(seen))
+                ? ofNode(fleet.advisory().seen(seen.host())).or(() -> pluginFolder(seen))
                 : disabled(seen).or(() -> version(seen, fleet.cluster())).or(() -> pluginFolder(seen));
     }
 

@@ -7,8 +7,7 @@ import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.ReleaseFile;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.Comparator;
@@ -57,7 +56,7 @@ public enum RuntimeProject {
     /** The version that hosts are sent. It is older than the wanted one if an earlier kha wrote the bundle. */
     Version atHand(Fleet fleet) {
         return Artifacts.ARCHITECTURES.stream()
-                .map(each -> ReleaseFile.of(fleet.cluster(), artifact(), each).in(PlannedFleet.inventory(fleet)))
+                .map(each -> ReleaseFile.of(fleet.cluster(), artifact(), each).in(fleet.inventory()))
                 .map(file -> Version.parse(file.version()))
                 .min(Comparator.naturalOrder())
                 .orElseThrow();

@@ -21,7 +21,7 @@ import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Rewrite;
@@ -29,7 +29,6 @@ import io.kha.internal.step.SecondTry;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -49,9 +48,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        return mayTakeKubeProxy(seen.host(), PlannedFleet.advisory(fleet))
-                ? kubeProxyRuns(fleet)
-                : super.decide(seen, fleet);
+        return mayTakeKubeProxy(seen.host(), fleet.advisory()) ? kubeProxyRuns(fleet) : super.decide(seen, fleet);
     }
 
     /** Whether the definition lacks a kube-proxy that runs, while no host tells if it belongs there and {@link SettingsRecovered} has to wait. */

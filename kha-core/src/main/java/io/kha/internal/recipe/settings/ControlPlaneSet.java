@@ -33,13 +33,12 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.Destructive;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -92,7 +91,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
 
     /** kubeadm joins no master while kubeadm-config has no endpoint, even if this master's own address is to be it. */
     private static boolean blocksJoins(Seen seen, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         return now.cluster().endpoint().address().equals(seen.host().address())
                 && Apiservers.existing(now).equals(List.of(seen.host()))
                 && now.cluster().masters().size() > 1
@@ -104,7 +103,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
     /** Whether an upgrade has yet to reach this master. kubeadm writes its manifests with the new version, which the apiserver must get first. */
     private static boolean isBehind(Seen seen, Fleet fleet) {
         return !Pending.upgradableMasters(fleet.cluster()).isEmpty()
-                && Pending.manifestVersion(PlannedFleet.advisory(fleet).seen(seen.host()), fleet.cluster())
+                && Pending.manifestVersion(fleet.advisory().seen(seen.host()), fleet.cluster())
                         .isPresent();
     }
 
@@ -137,7 +136,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
             return Optional.of("--" + KubeletServing.FLAG);
         }
         var program = Kubeadm.Component.valueOf(group.name());
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         var manifest = now.text(Apiservers.manifest("kube-" + group).path());
         if (Patches.differ(manifest, fleet.cluster(), "kube-" + group)) {
             return Optional.of("patches");
@@ -212,7 +211,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
 
     /** An apiserver that runs still waits for all others, unless its interrupted turn keeps them from getting their settings. */
     private boolean isDown(Host master, Host inTurn, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var group = SettingGroup.APISERVER;
         var mendable = master.equals(inTurn)
                 || (now.seen(inTurn).get(Unfinished.of(group).read()).exists()

@@ -18,12 +18,11 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.SettingGroup;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import java.time.Duration;
@@ -75,7 +74,7 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
         }
         // A host that is dead, or has never joined, needs no endpoint to leave.
         if (fleet.answering(cluster.leaving()).stream()
-                .map(PlannedFleet.advisory(fleet)::seen)
+                .map(fleet.advisory()::seen)
                 .anyMatch(it -> it.get(Roles.KUBELET).exists()
                         || it.file(Notes.ETCD_FORMED).exists())) {
             var former = inUse(seen, fleet).findFirst();

@@ -13,11 +13,10 @@ import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -50,7 +49,7 @@ public final class EtcdServersStored extends FixedReadsStep implements Maintenan
         var server = Names.apiserver(seen.host(), fleet.cluster());
         var cell = new Cells.Cell<>(
                 id() + "@" + seen.host(), "the ConfigMap kubeadm-config", _ -> changed(server, seen, fleet));
-        var changed = PlannedFleet.cells(fleet).content(cell, Content::of);
+        var changed = fleet.cells().content(cell, Content::of);
         var ops = new ArrayList<Op>();
         if (!changed.equals(Content.of(""))) {
             // kubectl keeps a cache in the home.

@@ -13,8 +13,7 @@ import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +52,7 @@ record FilesInUse(Seen seen, Fleet fleet) {
             named.put(
                     "a runtime of system.containerd",
                     cluster.node(seen.host()).system().containerd().runtimes().values().stream());
-            Neighbours.of(PlannedFleet.advisory(fleet).seen(seen.host()))
+            Neighbours.of(fleet.advisory().seen(seen.host()))
                     .using(path)
                     .forEach(pod -> named.put("the static pod " + pod, Stream.of(path)));
         }
@@ -93,7 +92,7 @@ record FilesInUse(Seen seen, Fleet fleet) {
 
     /** The paths that a program of kubeadm is started with, as after an edit by hand. A plan does not foresee the files that kubeadm writes. */
     private Stream<String> running(Component program, String path) {
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         if (program == Component.KUBELET) {
             return OF_KUBELET.entrySet().stream()
                     .flatMap(file -> paths(now.text(file.getValue().path()))

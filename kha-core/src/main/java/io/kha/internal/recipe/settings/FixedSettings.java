@@ -9,8 +9,7 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +35,7 @@ public final class FixedSettings {
     /** Those of a group to which the definition would give another value on a node. */
     static Stream<String> changed(SettingGroup group, Seen seen, Fleet fleet) {
         var wanted = SettingNotes.wanted(group, seen.host(), fleet);
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         return SettingLines.changed(SettingNotes.inForce(group, seen, fleet).orElse(wanted), wanted).stream()
                 .filter(NAMES::contains)
                 .filter(name -> !wanted.contains(name + "=" + value(name, path(group), now)));
@@ -58,7 +57,7 @@ public final class FixedSettings {
     }
 
     private static Set<String> values(String name, String path, Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var ofKubelet = path.equals(NodeFiles.KUBELET_PATH) || path.equals(NodeFiles.FLAGS_PATH);
         return fleet
                 .answering(

@@ -18,9 +18,8 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.JsonTrees;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -105,7 +104,7 @@ public record KubeProxyEdits(Seen master, Fleet fleet) {
     }
 
     private Optional<JsonNode> stored() {
-        return Known.asked(() -> ApiLists.value(PlannedFleet.advisory(fleet), FoundCluster.KUBE_PROXY, "config.conf"))
+        return Known.asked(() -> ApiLists.value(fleet.advisory(), FoundCluster.KUBE_PROXY, "config.conf"))
                 .map(Documents::first);
     }
 

@@ -25,13 +25,12 @@ import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -84,7 +83,7 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
 
     @Override
     Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         if (due.contains(SettingGroup.KUBELET) && ContainerdPlaced.isBehind(seen, fleet)) {
             // The upgraded ConfigMap may leave the cgroup driver to the runtime.
             return Optional.of(Decision.refused(

@@ -16,16 +16,15 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -52,7 +51,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
 
     @Override
     public Decision decide(Seen seen, Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var masters = Apiservers.existing(fleet);
         if (masters.indexOf(seen.host()) != 0
                 || masters.stream()
@@ -138,7 +137,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
 
     /** Has a master ask each kubelet as its apiserver is about to. A flag or a unit of somebody else's can override kha's fields. */
     static List<Op> awaitServing(Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         return fleet.answering(Where.nodes(fleet.cluster())).stream()
                 .filter(node -> Roles.isNode(fleet.seen(node)))
                 .<Op>map(node -> Awaiting.NODE.until(

@@ -12,8 +12,7 @@ import io.kha.internal.render.OwnUrls;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import java.util.stream.Stream;
 
@@ -26,7 +25,7 @@ record MissedSettings(SettingGroup group, Fleet fleet) {
 
     /** Whether all masters that have not begun the change lack a flag or field. On only some of them, it is a manual edit. */
     boolean contains(String line) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         // If the last master was stopped in its own turn, only the workers show it.
         var nodes = group == SettingGroup.KUBELET && masters().allMatch(it -> hasBegun(it) && !notes(it, line))
                 ? now.answering(now.cluster().workers()).stream().map(now::seen).filter(Roles::isNode)
@@ -80,7 +79,7 @@ record MissedSettings(SettingGroup group, Fleet fleet) {
     }
 
     private Stream<Seen> masters() {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         return Apiservers.existing(now).stream().map(now::seen);
     }
 }

@@ -11,12 +11,11 @@ import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.Deferred;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import java.util.List;
@@ -65,13 +64,12 @@ public final class SettingsNoted extends FixedReadsStep implements MaintenanceSt
 
     /** Whether a restore leaves a step to the next apply. */
     private static boolean isLeft(StepId step, Fleet fleet) {
-        return fleet.cluster().masters().stream()
-                .anyMatch(master -> PlannedFleet.postpones(fleet, Deferred.on(step.id(), master)));
+        return fleet.cluster().masters().stream().anyMatch(master -> fleet.postpones(Deferred.on(step.id(), master)));
     }
 
     private boolean isBeforeDrains(Fleet fleet) {
         return ControlPlane.allAnswer(fleet)
-                && !PlannedFleet.postpones(fleet, policies.id())
+                && !fleet.postpones(policies.id())
                 && ControlPlane.existing(fleet)
                         .filter(master -> StoredKubeletFields.areDue(fleet.seen(master), fleet))
                         .isPresent()

@@ -16,17 +16,16 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -147,7 +146,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                             .withDetail(": ", String.join(", ", lasting)),
                     Remedies.of("keep these flags and fields as they were"));
         }
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         if (Pending.upgrade(now) && !Pending.hasBegun(now)) { // once it has begun, a setting may be what lets it end
             var lost = due.contains(SettingGroup.KUBELET)
                     && now.seen(seen.host()).text(NodeFiles.KUBELET_PATH).trim().isEmpty();
@@ -175,7 +174,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
     /** Earlier releases made no copies of the {@link InitDocument}, so an absent master may have the only one. */
     private static boolean hasUnseenEdit(Fleet fleet) {
         return !ControlPlane.allAnswer(fleet)
-                && InitDocument.text(PlannedFleet.advisory(fleet)).isEmpty()
+                && InitDocument.text(fleet.advisory()).isEmpty()
                 && History.of(fleet).pendingEdits(fleet).stream()
                         .anyMatch(edit -> edit.subject().matches(SHARED_KEYS));
     }
@@ -216,7 +215,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                 .anyMatch(group -> seen.get(Unfinished.of(group).read()).exists());
         for (var group : due) {
             ops = works || interrupted
-                    ? Unfinished.of(group).around(PlannedFleet.advisory(fleet).seen(seen.host()), ops)
+                    ? Unfinished.of(group).around(fleet.advisory().seen(seen.host()), ops)
                     : ops;
         }
         return ops;

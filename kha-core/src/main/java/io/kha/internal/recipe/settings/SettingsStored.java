@@ -27,14 +27,12 @@ import io.kha.internal.render.KubeadmValidity;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.ApiAnswer;
@@ -88,7 +86,7 @@ public final class SettingsStored extends FixedReadsStep implements MaintenanceS
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         // Only a ConfigMap that changes binds a saved plan.
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         return now.answers(Fleet.API) && !ops(now, now).isEmpty()
                 ? Decision.of("a ConfigMap lacks settings of the definition", ops(fleet, now))
                 : Decision.satisfied();
@@ -195,7 +193,7 @@ public final class SettingsStored extends FixedReadsStep implements MaintenanceS
 
     /** A kubelet takes its fields from the ConfigMap, so no node may be ahead of that. */
     private static boolean allKubeletsHave(String field, Fleet now) {
-        return FleetCache.get(now, List.of(SettingsStored.class, field), () -> {
+        return now.cached(List.of(SettingsStored.class, field), () -> {
             var nodes = joined(Where.nodes(now.cluster()), now);
             var running = new InForce(now.cluster(), nodes);
             return isAtRest(SettingGroup.KUBELET, nodes)
@@ -212,7 +210,7 @@ public final class SettingsStored extends FixedReadsStep implements MaintenanceS
 
     /** The notes for each group of a node whose changes its files all have already. */
     static List<Op> notes(Seen seen, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var node = now.seen(seen.host());
         var ops = new ArrayList<Op>();
         for (var group : SettingNotes.groups(seen.host(), fleet.cluster())) {
@@ -235,7 +233,7 @@ public final class SettingsStored extends FixedReadsStep implements MaintenanceS
 
     /** Whether a node's files have the definition's value for each of these settings. */
     static boolean hasAll(SettingGroup group, List<String> names, Host host, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var node = now.seen(host);
         return isAtRest(group, List.of(node))
                 && names.stream().allMatch(name -> has(group, name, node, now))

@@ -21,12 +21,11 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -96,7 +95,7 @@ public final class StackedFlagsSet extends FixedReadsStep implements Maintenance
                     "the flag " + FullEtcd.QUOTA + " is not a number",
                     "give the quota in bytes, such as 4294967296");
         }
-        var list = EtcdJoined.membership(fleet.answering(cluster.masters()), PlannedFleet.advisory(fleet));
+        var list = EtcdJoined.membership(fleet.answering(cluster.masters()), fleet.advisory());
         var healthy = EtcdHealth.awaitVoters(EtcdMember.of(seen.host(), fleet), list);
         var script = patched
                 ? SettingsStep.script("etcd-patches", seen, cluster)

@@ -6,7 +6,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.network.SharedResolver;
 import io.kha.internal.render.SettingGroup;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;

@@ -6,11 +6,10 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedies;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
-import io.kha.step.Fleet;
 import java.util.List;
 
 /** Refuses to let an existing cluster begin to trust OIDC groups until its definition says whether they get a prefix. */
@@ -22,8 +21,7 @@ public final class UnprefixedGroups {
         var prefix = SafeDefault.OIDC_GROUPS_PREFIX;
         if (!Trait.PLACES_FILES_OF_FLAGS.isIn(plan.recipe())
                 || !prefix.isMissing(fleet.cluster())
-                || !Known.asked(() -> trustsNoGroups(PlannedFleet.advisory(fleet)))
-                        .orElse(false)) {
+                || !Known.asked(() -> trustsNoGroups(fleet.advisory())).orElse(false)) {
             return List.of();
         }
         return List.of(Reported.error(

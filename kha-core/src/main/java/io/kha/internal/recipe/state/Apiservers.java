@@ -7,8 +7,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -52,7 +51,7 @@ public final class Apiservers {
 
     /** Whether a master's control plane runs before the plan. */
     public static boolean runs(Host master, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(master);
+        var now = fleet.advisory().seen(master);
         return fleet.cluster().binaries().isPresent()
                 ? UnitProgram.CONTROL_PLANE.stream()
                         .allMatch(program -> now.unit(program.unit()).isActive())

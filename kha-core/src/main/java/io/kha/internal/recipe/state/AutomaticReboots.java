@@ -3,9 +3,8 @@ package io.kha.internal.recipe.state;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -25,8 +24,7 @@ public final class AutomaticReboots {
 
     public static List<Diagnostic> warnings(Fleet fleet) {
         var names = fleet.answering(fleet.cluster().hosts()).stream()
-                .filter(host ->
-                        Known.orElse(() -> reboots(PlannedFleet.advisory(fleet).seen(host)), false))
+                .filter(host -> Known.orElse(() -> reboots(fleet.advisory().seen(host)), false))
                 .map(Host::name)
                 .toList();
         var what = "unattended-upgrades can reboot " + Lists.few(names) + " without a drain, even during an apply";

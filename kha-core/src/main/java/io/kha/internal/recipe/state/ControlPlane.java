@@ -9,11 +9,10 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RunState;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,7 +74,7 @@ public final class ControlPlane {
         var cluster = fleet.cluster();
         return cluster.etcd().isStacked()
                 && fleet.answering(cluster.masters()).stream()
-                        .map(PlannedFleet.advisory(fleet)::seen)
+                        .map(fleet.advisory()::seen)
                         .anyMatch(seen -> Roles.hasControlPlane(seen)
                                 && (Roles.isMaster(seen)
                                         || seen.get(new InternalRead.Run(Names.JOIN_RUN))

@@ -14,10 +14,9 @@ import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.step.Cells;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -128,7 +127,7 @@ public final class DefinedFiles {
 
     /** A secret of the user as the content of an operation. A saved plan has no digest of it, with which it could be guessed. */
     public static Content withoutDigest(Content secret, Fleet fleet) {
-        return PlannedFleet.cells(fleet).content(WITHHELD, _ -> secret);
+        return fleet.cells().content(WITHHELD, _ -> secret);
     }
 
     /** The path of a private document has its fingerprint, which binds a saved plan to it. */

@@ -9,9 +9,8 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Templates;
 import io.kha.internal.shell.Words;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
@@ -35,7 +34,7 @@ public record DiskFault(String headline, List<String> details, Remedies remedies
 
     /** Whether a host has a fault before the plan. An apply that skips the host has not read its disks yet. */
     public static boolean isOn(Host host, Fleet fleet) {
-        var seen = PlannedFleet.advisory(fleet).seen(host);
+        var seen = fleet.advisory().seen(host);
         return Known.asked(() -> seen.get(read(host, fleet.cluster()))).isPresent()
                 && !of(seen, fleet.cluster()).isEmpty();
     }

@@ -10,10 +10,9 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.SettingGroup;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -49,7 +48,7 @@ public final class FilesInTurn {
 
     /** Those that a master has with another content before the plan. */
     public static Map<String, ConfigFile> changed(Host host, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(host);
+        var now = fleet.advisory().seen(host);
         var files = of(host, fleet.cluster());
         files.entrySet().removeIf(file -> {
             var has = now.get(DefinedFiles.read(file.getKey(), file.getValue()));
@@ -62,7 +61,7 @@ public final class FilesInTurn {
 
     /** Writes them before a restart by kubeadm, with copies for its rollback. Those of an earlier attempt have what worked last. */
     public static List<Op> around(Op restart, Seen seen, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         var files = changed(seen.host(), fleet);
         var ops = new ArrayList<Op>();
         for (var path : files.keySet()) {

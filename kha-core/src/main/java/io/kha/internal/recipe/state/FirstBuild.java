@@ -11,8 +11,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -38,7 +37,7 @@ final class FirstBuild {
             return false;
         }
         var runs = fleet.answering(cluster.masters()).stream()
-                .flatMap(host -> HistoryFile.on(PlannedFleet.advisory(fleet).seen(host)).stream())
+                .flatMap(host -> HistoryFile.on(fleet.advisory().seen(host)).stream())
                 .flatMap(file -> HistoryFile.entries(file, new TypeReference<List<JsonNode>>() {}).stream())
                 .toList();
         if (!runs.isEmpty()) {

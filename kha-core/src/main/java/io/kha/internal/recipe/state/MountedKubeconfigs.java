@@ -4,8 +4,7 @@ import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -19,7 +18,7 @@ public record MountedKubeconfigs(Seen seen, Fleet fleet) {
     public static final Read.File ADOPTED = Read.file(Notes.OWN_SUPER_ADMIN);
 
     private Neighbours neighbours() {
-        return Neighbours.of(PlannedFleet.advisory(fleet).seen(seen.host()));
+        return Neighbours.of(fleet.advisory().seen(seen.host()));
     }
 
     /** Whether it was adopted or is mounted. True also if the host does not tell, which must not block its repair. */

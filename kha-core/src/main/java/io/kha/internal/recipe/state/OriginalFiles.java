@@ -3,9 +3,8 @@ package io.kha.internal.recipe.state;
 import io.kha.Secret;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.FileState;
@@ -31,7 +30,7 @@ public final class OriginalFiles {
     }
 
     private static Seen now(Seen seen, Fleet fleet) {
-        return PlannedFleet.beforePlan(fleet).seen(seen.host());
+        return fleet.beforePlan().seen(seen.host());
     }
 
     /** Those that the host has listed before the plan. */

@@ -13,11 +13,10 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.Keepalived;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -57,7 +56,7 @@ public final class Providers {
     private final Map<Host, Optional<Provider>> byHost = new HashMap<>();
 
     private Providers(Fleet fleet, Endpoint endpoint) {
-        this.fleet = PlannedFleet.advisory(fleet);
+        this.fleet = fleet.advisory();
         this.endpoint = endpoint;
         cluster = fleet.cluster();
         addresses = isForeign(endpoint) ? addresses() : Set.of();
@@ -70,7 +69,7 @@ public final class Providers {
 
     /** Those of the endpoint that the masters still use, if the definition has another one and it is not kha's VIP. */
     public static Optional<Providers> ofFormer(Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var defined = fleet.cluster().endpoint().hostPort();
         var masters = Known.orElse(() -> Apiservers.existing(now), List.<Host>of());
         var used = masters.stream()
@@ -180,7 +179,7 @@ public final class Providers {
     private Optional<Provider> on(Host host) {
         if (owns(host)) {
             var backends = Known.orElse(() -> backends(Neighbours.of(fleet.seen(host))), List.<String>of());
-            boolean up = fleet.answers(host) || PlannedFleet.refuses(fleet, host);
+            boolean up = fleet.answers(host) || fleet.refuses(host);
             return Optional.of(new Provider(host, "", up, backends));
         }
         var found = Neighbours.of(fleet.seen(host));

@@ -15,11 +15,10 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
@@ -50,7 +49,7 @@ public final class Repairs {
 
     /** Postpones work that cannot do without these hosts. */
     public static Decision postponement(String need, List<Host> away, Fleet fleet) {
-        var remedy = wayBack(away, fleet).and(formerVersion(PlannedFleet.advisory(fleet)));
+        var remedy = wayBack(away, fleet).and(formerVersion(fleet.advisory()));
         return Reported.postponed(fleet, need + ", but " + absence(away, fleet), remedy);
     }
 
@@ -97,14 +96,12 @@ public final class Repairs {
     }
 
     private static Kind failure(Host host, Fleet fleet) {
-        return fleet instanceof PlannedFleet planned
-                ? planned.trouble(host).map(TransportException::kind).orElse(Kind.UNREACHABLE)
-                : Kind.UNREACHABLE;
+        return fleet.connectionError(host).map(TransportException::kind).orElse(Kind.UNREACHABLE);
     }
 
     /** The remedy if some of these hosts are up, but kha has no access. They may still serve, so they must stay. */
     public static Optional<Remedies> regainAccess(List<Host> hosts, Fleet fleet) {
-        var up = hosts.stream().filter(it -> PlannedFleet.refuses(fleet, it)).toList();
+        var up = hosts.stream().filter(it -> fleet.refuses(it)).toList();
         return up.stream().findFirst().map(first -> {
             var kind = failure(first, fleet);
             var alike = up.stream().filter(it -> failure(it, fleet) == kind).toList();
@@ -143,7 +140,7 @@ public final class Repairs {
         var cluster = fleet.cluster();
         var members = cluster.etcdMembers();
         var survivors = having(Roles::isMaster, cluster.leaving(), fleet);
-        if (survivors.isEmpty() && Known.orElse(() -> ControlPlane.canBeStarted(PlannedFleet.advisory(fleet)), false)) {
+        if (survivors.isEmpty() && Known.orElse(() -> ControlPlane.canBeStarted(fleet.advisory()), false)) {
             // A lost quorum is an error of its own, with its own remedy.
             return 2 * fleet.answering(members).size() > members.size() ? wayBack(away, fleet) : back(away, cluster);
         }
@@ -178,7 +175,7 @@ public final class Repairs {
         var forget = Remedies.of(Remedy.FORGET.of(Lists.concat(away, away(cluster.leaving(), fleet))), added);
         // A restore's plan shows a surviving master as wiped, so ask what the hosts have now.
         boolean nothingSurvives = Known.orElse(
-                () -> ControlPlane.existingCluster(PlannedFleet.advisory(fleet)).isEmpty(), false);
+                () -> ControlPlane.existingCluster(fleet.advisory()).isEmpty(), false);
         var reset = startOver(away, add.and(forget), fleet).when(nothingSurvives);
         return survivors.isEmpty()
                 ? otherwise.and(forget, ", then ", Remedy.RESTORE.run()).or(reset)
@@ -221,8 +218,7 @@ public final class Repairs {
 
     static List<Host> having(Predicate<Seen> role, List<Host> hosts, Fleet fleet) {
         return fleet.answering(hosts).stream()
-                .filter(host -> Known.orElse(
-                        () -> role.test(PlannedFleet.advisory(fleet).seen(host)), false))
+                .filter(host -> Known.orElse(() -> role.test(fleet.advisory().seen(host)), false))
                 .toList();
     }
 
@@ -243,7 +239,7 @@ public final class Repairs {
 
     /** A host's Node as it is now; a missing node if it has none. */
     public static JsonNode node(Host host, Fleet fleet) {
-        return ApiLists.nodes(PlannedFleet.advisory(fleet)).getOrDefault(host.name(), MissingNode.getInstance());
+        return ApiLists.nodes(fleet.advisory()).getOrDefault(host.name(), MissingNode.getInstance());
     }
 
     /** The hosts that are out for repair, and whose nodes are not cordoned and drained yet. */
@@ -269,7 +265,7 @@ public final class Repairs {
 
     /** The hosts that are back, and whose nodes are still marked. */
     public static List<Host> ending(Fleet fleet) {
-        var nodes = ApiLists.nodes(PlannedFleet.advisory(fleet));
+        var nodes = ApiLists.nodes(fleet.advisory());
         return fleet.answering(fleet.cluster().hosts().stream()
                 .filter(host -> nodes.getOrDefault(host.name(), MissingNode.getInstance())
                         .at("/metadata/annotations")

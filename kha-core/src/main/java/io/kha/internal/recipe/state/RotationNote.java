@@ -11,12 +11,11 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -157,7 +156,7 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                         || Stream.of(StepId.values())
                                 .map(StepId::id)
                                 .filter(Trait.JOINS::isOf)
-                                .anyMatch(id -> PlannedFleet.postpones(plan.fleet(), id))
+                                .anyMatch(id -> plan.fleet().postpones(id))
                 ? withRunningVersion(plan.fleet())
                         .map(first -> first.and(", then "))
                         .orElse(Remedies.NONE)

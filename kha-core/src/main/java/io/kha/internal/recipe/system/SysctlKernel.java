@@ -6,10 +6,9 @@ import io.kha.internal.model.KernelNeeds;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.host.SysctlFiles;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.math.BigInteger;
@@ -38,7 +37,7 @@ record SysctlKernel(Seen now, Cluster cluster) {
     private static final Pattern HEX = Pattern.compile("\\b0[xX](\\p{XDigit}+)\\b");
 
     static SysctlKernel of(Seen seen, Fleet fleet) {
-        return new SysctlKernel(PlannedFleet.advisory(fleet).seen(seen.host()), fleet.cluster());
+        return new SysctlKernel(fleet.advisory().seen(seen.host()), fleet.cluster());
     }
 
     static List<Read<?>> reads(String name, Scope scope) {
@@ -82,7 +81,7 @@ record SysctlKernel(Seen now, Cluster cluster) {
     Optional<Diagnostic> refusal(Fleet fleet) {
         var faults = new ArrayList<String>();
         var wanted = new TreeMap<>(cluster.node(now.host()).system().sysctl());
-        wanted.keySet().removeIf(name -> PlannedFleet.omits(fleet, "sysctl." + name, now.host()));
+        wanted.keySet().removeIf(name -> fleet.omits("sysctl." + name, now.host()));
         wanted.forEach((name, value) -> {
             var has = printed(now.get(new Read.Sysctl(name)));
             var numbers = has.replaceAll("-?[0-9]+", "(0|-?[1-9][0-9]*)"); // the kernel takes 010 for 8

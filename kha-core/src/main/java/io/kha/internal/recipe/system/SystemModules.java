@@ -6,12 +6,11 @@ import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.host.KernelModules;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -85,7 +84,7 @@ public final class SystemModules extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var wanted = wanted(seen.host(), fleet.cluster());
-        wanted.removeIf(name -> PlannedFleet.omits(fleet, "modules." + name, seen.host()));
+        wanted.removeIf(name -> fleet.omits("modules." + name, seen.host()));
         if (wanted.isEmpty()) {
             return Decision.of("the definition has no modules for the host", NeededOps.removed(seen, FILE.path()));
         }

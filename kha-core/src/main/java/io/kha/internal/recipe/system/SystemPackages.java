@@ -5,13 +5,12 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.host.KernelModules;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -45,7 +44,7 @@ public final class SystemPackages extends NamedStep {
 
     /** Whether a plan installs one of {@link #bringing}, so that it cannot tell which modules and units the host will have. */
     static boolean arePending(Seen seen, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var now = fleet.advisory().seen(seen.host());
         return bringing(seen.host(), fleet.cluster()).stream()
                 .anyMatch(read -> !seen.get(read).equals(now.get(read)));
     }
@@ -68,7 +67,7 @@ public final class SystemPackages extends NamedStep {
         }
         var missing = new TreeMap<String, String>();
         family.missing(seen, fleet.cluster()).forEach(name -> missing.put(name, "*"));
-        missing.keySet().removeIf(name -> PlannedFleet.omits(fleet, "packages." + name, seen.host()));
+        missing.keySet().removeIf(name -> fleet.omits("packages." + name, seen.host()));
         return missing.isEmpty()
                 ? Decision.satisfied()
                 : Decision.change(

@@ -6,12 +6,11 @@ import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.KernelSettings;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -79,7 +78,7 @@ public final class SystemServices extends NamedStep {
         var reasons = new ArrayList<String>();
         var files = fleet.cluster().system().files().keySet();
         for (var name : units(seen.host(), fleet.cluster())) {
-            if (PlannedFleet.omits(fleet, "services." + name.replaceFirst("\\.service$", ""), seen.host())) {
+            if (fleet.omits("services." + name.replaceFirst("\\.service$", ""), seen.host())) {
                 continue;
             }
             var unit = seen.unit(name);

@@ -18,15 +18,14 @@ import io.kha.internal.recipe.host.SysctlFiles;
 import io.kha.internal.recipe.runtime.ContainerdProfile;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Cells;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Engine;
@@ -81,7 +80,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var wanted = new TreeMap<>(fleet.cluster().node(seen.host()).system().sysctl());
-        wanted.keySet().removeIf(name -> PlannedFleet.omits(fleet, "sysctl." + name, seen.host()));
+        wanted.keySet().removeIf(name -> fleet.omits("sysctl." + name, seen.host()));
         wanted.replaceAll((_, value) -> value.strip());
         var noted = found(seen);
         var containerd = hasContainerd(seen.host(), fleet.cluster());
@@ -131,7 +130,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
         var ops = new ArrayList<>(givenBack(seen, fleet.cluster(), found.keySet()));
         if (!found.equals(noted) && !found.isEmpty()) {
             ops.add(NeededOps.written(
-                    FOUND.path(), "0600", PlannedFleet.cells(fleet).content(AT_APPLY, _ -> Content.of(text(found)))));
+                    FOUND.path(), "0600", fleet.cells().content(AT_APPLY, _ -> Content.of(text(found)))));
         }
         ops.addAll(changes);
         // Last, so that no boot meets what the kernel refuses.
@@ -156,7 +155,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
 
     private static List<Diagnostic> ofKernels(Fleet fleet) {
         return fleet.answering(fleet.cluster().hosts()).stream()
-                .filter(host -> !PlannedFleet.leavesEdits(fleet, host))
+                .filter(host -> !fleet.leavesEdits(host))
                 .map(host -> SysctlKernel.of(fleet.seen(host), fleet))
                 .flatMap(kernel -> Known.orEmpty(() -> kernel.refusal(fleet).or(kernel::warning)).stream())
                 .toList();

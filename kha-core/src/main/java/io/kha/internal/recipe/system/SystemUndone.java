@@ -3,9 +3,8 @@ package io.kha.internal.recipe.system;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
@@ -18,7 +17,7 @@ public final class SystemUndone {
     private SystemUndone() {}
 
     public static List<Op> ops(Host host, Fleet fleet) {
-        var seen = PlannedFleet.beforePlan(fleet).seen(host);
+        var seen = fleet.beforePlan().seen(host);
         return Lists.concat(
                 SystemPorts.undone(seen, fleet.cluster()),
                 SystemSysctl.undone(seen, fleet.cluster()),

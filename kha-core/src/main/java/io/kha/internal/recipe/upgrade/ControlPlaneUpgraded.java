@@ -32,14 +32,13 @@ import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.FeatureGates;
 import io.kha.internal.render.KubeadmValidity;
 import io.kha.internal.render.OwnUrls;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -88,7 +87,7 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         var cluster = fleet.cluster();
         // The manifests of an init or join that has failed are written anew when it is repeated.
         var has = Pending.manifestVersion(seen, cluster)
-                .filter(_ -> Roles.isMaster(PlannedFleet.advisory(fleet).seen(seen.host())));
+                .filter(_ -> Roles.isMaster(fleet.advisory().seen(seen.host())));
         var reason = Pending.UPGRADE.or(seen, has.map("the control plane has Kubernetes "::concat));
         if (reason.isEmpty()) {
             return Decision.satisfied();

@@ -8,11 +8,10 @@ import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
@@ -59,7 +58,7 @@ public final class DockerProxyChanged extends DrainingStep {
         return (Runtimes.runsEtcd(cluster) || cluster.etcd().isStacked())
                         && cluster.etcdMembers().contains(seen.host())
                         && seen.file(Notes.ETCD_FORMED).exists()
-                ? Optional.of(new EtcdMember(cluster, seen.host(), PlannedFleet.inventory(fleet)))
+                ? Optional.of(new EtcdMember(cluster, seen.host(), fleet.inventory()))
                 : Optional.empty();
     }
 

@@ -26,14 +26,13 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Drain;
 import io.kha.internal.step.EvictingStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reboot;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -132,7 +131,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
             var endpoint = cluster.endpoint().hostPort();
             var kubelet = cluster.binaries().isEmpty()
                     ? "kubelet"
-                    : ProgramsPlaced.path(UnitProgram.KUBELET, seen, cluster, PlannedFleet.inventory(fleet));
+                    : ProgramsPlaced.path(UnitProgram.KUBELET, seen, cluster, fleet.inventory());
             ops.add(HostScript.of(
                             "await-node",
                             host.name(),
@@ -160,7 +159,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
     }
 
     private boolean hasBegunBefore(Seen seen, Fleet fleet) {
-        return hasBegun(PlannedFleet.advisory(fleet).seen(seen.host()));
+        return hasBegun(fleet.advisory().seen(seen.host()));
     }
 
     /** Lets a step move operations of its work behind the node's return. */

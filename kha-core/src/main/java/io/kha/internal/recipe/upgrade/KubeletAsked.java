@@ -18,13 +18,12 @@ import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -121,9 +120,8 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
             script = script.with(
                     List.of(Distribution.of(seen).isRedHat() ? "dnf" : "apt", AptPackages.version(apt, version)));
         } else {
-            var kubelet = Objects.requireNonNull(Machine.files(seen, PlannedFleet.inventory(fleet))
-                    .programs()
-                    .get("kubelet"));
+            var kubelet = Objects.requireNonNull(
+                    Machine.files(seen, fleet.inventory()).programs().get("kubelet"));
             ops.addAll(NeededOps.file(seen, Names.NEXT_KUBELET, "0755", kubelet));
             script = script.with(List.of("sent", ""));
         }

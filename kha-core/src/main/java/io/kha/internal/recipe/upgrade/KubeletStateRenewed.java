@@ -18,15 +18,14 @@ import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Content;
@@ -104,7 +103,7 @@ public final class KubeletStateRenewed extends DrainingStep {
             return Optional.of("the kubelet's CPU and memory manager state must be reset after a change of "
                     + String.join(", ", changed).replace("--" + PoolKubelet.DROP_INS, "its pool's fields"));
         }
-        var now = PlannedFleet.advisory(fleet); // a saved plan has to go on when the master is half done
+        var now = fleet.advisory(); // a saved plan has to go on when the master is half done
         var awaited = cluster.binaries().isEmpty()
                 && cluster.masters().contains(seen.host())
                 && isNode(seen, fleet)
@@ -125,7 +124,7 @@ public final class KubeletStateRenewed extends DrainingStep {
 
     private static boolean isNode(Seen seen, Fleet fleet) {
         return Where.isNode(fleet.cluster(), seen.host())
-                && Roles.isNode(PlannedFleet.advisory(fleet).seen(seen.host()));
+                && Roles.isNode(fleet.advisory().seen(seen.host()));
     }
 
     /** The changed fields and flags for which a node has to be drained. */
@@ -189,7 +188,7 @@ public final class KubeletStateRenewed extends DrainingStep {
             return unfit.get();
         }
         if (due(seen, fleet).isEmpty()) {
-            var now = PlannedFleet.advisory(fleet);
+            var now = fleet.advisory();
             return changed(now.seen(seen.host()), now).isEmpty()
                     ? super.decide(seen, fleet)
                     : apart(seen, fleet, "another change that starts the kubelet without a drain");

@@ -2,9 +2,9 @@ package io.kha.internal.recipe.upgrade;
 
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import java.util.List;

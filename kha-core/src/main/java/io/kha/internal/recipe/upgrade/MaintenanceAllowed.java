@@ -21,8 +21,8 @@ import io.kha.internal.recipe.workloads.Webhooks;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
@@ -30,7 +30,6 @@ import io.kha.internal.step.Trait;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -152,7 +151,7 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
 
     /** A full etcd cannot store that a node has failed, so then the apiserver has to try the kubelet. */
     private static boolean isAlive(Host host, JsonNode node, Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var kubelet = new Read.Api(ApiLists.node(host).path() + "/proxy/healthz");
         Supplier<Boolean> dead = () -> FullEtcd.isFull(fleet)
                 && fleet.seen(Fleet.API).get(kubelet).body().contains("dial tcp");

@@ -2,12 +2,12 @@ package io.kha.internal.recipe.upgrade;
 
 import io.kha.Host;
 import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;

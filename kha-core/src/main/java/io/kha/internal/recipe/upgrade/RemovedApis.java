@@ -3,7 +3,7 @@ package io.kha.internal.recipe.upgrade;
 import io.kha.Diagnostic;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.Apiservers;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.List;

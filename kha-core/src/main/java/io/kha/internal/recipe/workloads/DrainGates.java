@@ -8,14 +8,12 @@ import io.kha.internal.model.GateJob;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.GateCall;
 import io.kha.internal.step.InternalOp;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -37,10 +35,9 @@ public record DrainGates(Unfinished marker) {
         var maintenance = fleet.cluster().maintenance();
         return !(maintenance.beforeDrain().isEmpty()
                         && maintenance.afterReturn().isEmpty())
-                && FleetCache.forRun(
-                                fleet,
+                && fleet.cachedForRun(
                                 DrainGates.class,
-                                () -> Known.asked(() -> Repairs.ending(PlannedFleet.advisory(fleet)))
+                                () -> Known.asked(() -> Repairs.ending(fleet.advisory()))
                                         .orElse(List.of()))
                         .contains(node);
     }

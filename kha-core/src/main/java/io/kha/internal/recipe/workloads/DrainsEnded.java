@@ -4,12 +4,11 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -36,7 +35,7 @@ public final class DrainsEnded extends FixedReadsStep implements MaintenanceStep
 
     @Override
     public Decision decide(Seen seen, Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var noted = ApiLists.items(fleet, ApiLists.NODES).stream()
                 .filter(node -> !DrainsPaced.note(node).isEmpty())
                 .toList();
@@ -51,7 +50,7 @@ public final class DrainsEnded extends FixedReadsStep implements MaintenanceStep
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         return Decision.of(
                 "drains have not finished",
-                removals(due.apply(PlannedFleet.advisory(fleet)).stream().map(Host::name)));
+                removals(due.apply(fleet.advisory()).stream().map(Host::name)));
     }
 
     /** A removal that was interrupted and then called off leaves kha's cordon on a node that no step will uncordon. */

@@ -13,13 +13,12 @@ import io.kha.internal.step.Area;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.Declaration;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -80,7 +79,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
 
     @Override
     public Decision decide(Seen seen, Fleet planned) {
-        var fleet = PlannedFleet.advisory(planned);
+        var fleet = planned.advisory();
         var hosts = due.apply(fleet);
         var removed = going.apply(fleet.cluster()).stream().map(Host::name).collect(Collectors.toSet());
         if (hosts.isEmpty() && removed.isEmpty()) {
@@ -104,7 +103,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
         var counted = new Cells.Cell<>(id(), "the workloads' numbers of ready pods", _ -> count(fleet, nodes, removed));
         for (var host : hosts) {
             var old = notes.getOrDefault(host.name(), "");
-            var patch = PlannedFleet.cells(fleet)
+            var patch = fleet.cells()
                     .content(
                             counted,
                             now -> patch(ReadyWorkloads.note(
@@ -122,7 +121,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
         var later = new Content.Later("the workloads' numbers of ready pods");
         return Decision.of(
                 UPCOMING,
-                due.apply(PlannedFleet.advisory(fleet)).stream()
+                due.apply(fleet.advisory()).stream()
                         .map(host -> noting(host, later))
                         .toList());
     }

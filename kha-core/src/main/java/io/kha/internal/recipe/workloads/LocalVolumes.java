@@ -6,9 +6,8 @@ import static io.kha.internal.util.JsonTrees.findTexts;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,8 +82,7 @@ final class LocalVolumes {
     record Claimed(String name, String claim, String path, JsonNode terms) {}
 
     static List<Claimed> claimed(Fleet fleet) {
-        return FleetCache.get(
-                fleet,
+        return fleet.cached(
                 ALL,
                 () -> ApiLists.items(fleet, ALL).stream()
                         .filter(volume -> volume.path("spec").has("claimRef")

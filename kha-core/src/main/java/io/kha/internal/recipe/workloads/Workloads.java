@@ -8,9 +8,8 @@ import io.kha.Loss;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -106,8 +105,7 @@ public record Workloads(Fleet fleet) {
     }
 
     List<JsonNode> running(String node) {
-        Map<String, List<JsonNode>> byNode = FleetCache.get(
-                fleet,
+        Map<String, List<JsonNode>> byNode = fleet.cached(
                 ApiLists.PODS,
                 () -> ApiLists.items(fleet, ApiLists.PODS).stream()
                         .filter(pod -> runs(pod) && !isProbe(pod))

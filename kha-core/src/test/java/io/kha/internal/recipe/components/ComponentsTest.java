@@ -11,13 +11,13 @@ import io.kha.Programs;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.BuiltInStep;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -44,7 +44,7 @@ class ComponentsTest {
     private final Host second = cluster.masters().get(1);
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster);
 
-    private record Work(BiFunction<Seen, Fleet, List<Op>> ops) implements Step {
+    private record Work(BiFunction<Seen, Fleet, List<Op>> ops) implements BuiltInStep {
         @Override
         public String id() {
             return "work";

@@ -4,22 +4,22 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Loss;
+import io.kha.internal.step.BuiltInStep;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Finding;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.step.Check;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Placement;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
@@ -144,7 +144,7 @@ public final class OlderApi {
         }
     }
 
-    private static class OfRelease implements Step, NamedStep.Restoring {
+    private static class OfRelease implements BuiltInStep, NamedStep.Restoring {
         private final Step step;
 
         OfRelease(Step step) {
@@ -251,7 +251,7 @@ public final class OlderApi {
         }
     }
 
-    private record FleetOfRelease(Fleet fleet) implements PlannedFleet {
+    private record FleetOfRelease(Fleet fleet) implements Fleet {
         @Override
         public Cluster cluster() {
             return fleet.cluster();
@@ -269,12 +269,12 @@ public final class OlderApi {
 
         @Override
         public Inventory inventory() {
-            return PlannedFleet.inventory(fleet);
+            return fleet.inventory();
         }
 
         @Override
         public Cells cells() {
-            return PlannedFleet.cells(fleet);
+            return fleet.cells();
         }
 
         @Override

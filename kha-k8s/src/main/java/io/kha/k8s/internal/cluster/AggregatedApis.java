@@ -2,8 +2,8 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Shown;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 

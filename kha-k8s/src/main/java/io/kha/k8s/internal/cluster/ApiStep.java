@@ -2,11 +2,11 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.StatusValues;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;

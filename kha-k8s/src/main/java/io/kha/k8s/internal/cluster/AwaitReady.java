@@ -2,11 +2,11 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;

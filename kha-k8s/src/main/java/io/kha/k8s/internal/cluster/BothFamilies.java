@@ -3,8 +3,8 @@ package io.kha.k8s.internal.cluster;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Fleet;
 import io.kha.k8s.internal.json.Pods;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 

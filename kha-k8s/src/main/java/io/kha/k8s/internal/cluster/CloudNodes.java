@@ -4,7 +4,7 @@ import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Finding.Kind;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 
 /** {@code cloud/nodes}: the cloud's controller has initialized each node, and each has the provider id of the definition. */

@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.Fleet;
 import io.kha.k8s.internal.json.Pods;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 

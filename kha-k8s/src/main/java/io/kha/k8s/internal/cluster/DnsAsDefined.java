@@ -6,9 +6,9 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 

@@ -4,9 +4,9 @@ import io.kha.Cni;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Fleet;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 

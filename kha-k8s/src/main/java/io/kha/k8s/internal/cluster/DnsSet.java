@@ -3,15 +3,14 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -112,7 +111,7 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
     /** If only the record that a restore brings has settings, the next plan undoes them. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var now = PlannedFleet.advisory(fleet).seen(Fleet.API);
+        var now = fleet.advisory().seen(Fleet.API);
         var config = Records.ifKnown(() -> DnsChanges.replacement(fleet.cluster(), now));
         return after(config.orElse(Optional.empty()), mostSettings(seen, fleet));
     }
@@ -121,7 +120,7 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
         var cluster = fleet.cluster();
         var wanted = DnsChanges.settings(cluster.dns()).keySet();
         var noted = Records.ifKnown(() -> noted(seen));
-        var now = Records.ifKnown(() -> noted(PlannedFleet.advisory(fleet).seen(Fleet.API)));
+        var now = Records.ifKnown(() -> noted(fleet.advisory().seen(Fleet.API)));
         var both = union(now.orElse(Set.of()), wanted);
         if (both.isEmpty()) {
             return Decision.satisfied();

@@ -5,14 +5,13 @@ import io.kha.Secret;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.FieldMarks;
 import io.kha.internal.step.Cells;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Base64Text;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -70,7 +69,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
-        var api = PlannedFleet.advisory(fleet).seen(Fleet.API);
+        var api = fleet.advisory().seen(Fleet.API);
         var cluster = fleet.cluster();
         var installed = Records.installed(api).values();
         var wanted = marked(cluster).map(item -> item.in(api)).toList();
@@ -102,7 +101,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
                 .ifPresent(digest -> all.put(versionKey(each, digest), marks(stored, each, digest))));
         kept.stream().map(each -> FoundObjects.key(each.path())).forEach(key -> all.putIfAbsent(key, stored.text(key)));
         var cell = new Cells.Cell<>(id(), CONTENT, _ -> Secret.of(FoundObjects.secret(NAME, all)));
-        return noting(PlannedFleet.cells(fleet).content(cell, Content::of));
+        return noting(fleet.cells().content(cell, Content::of));
     }
 
     private static String marksOf(Desired object) {

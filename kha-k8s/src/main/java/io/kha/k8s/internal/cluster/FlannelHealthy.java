@@ -7,8 +7,8 @@ import io.kha.Host;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Fleet;
 import io.kha.k8s.internal.json.Pods;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 

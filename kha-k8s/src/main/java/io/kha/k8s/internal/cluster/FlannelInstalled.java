@@ -3,12 +3,11 @@ package io.kha.k8s.internal.cluster;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.render.ApiManifests;
 import io.kha.internal.render.Flannel;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.objects.Desired;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import java.util.List;
@@ -40,7 +39,7 @@ final class FlannelInstalled extends Manifest implements NamedStep.Restoring {
     /** A backup may be of a cluster with the former default. */
     @Override
     List<Desired> possibleObjects(Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var known = Records.ifKnown(() -> objects(now.seen(Fleet.API), now))
                 .orElseGet(() -> beside(Flannel.Pods.NONE, fleet));
         return restoring
@@ -56,7 +55,7 @@ final class FlannelInstalled extends Manifest implements NamedStep.Restoring {
 
     private static List<Desired> beside(Flannel.Pods running, Fleet fleet) {
         var cluster = fleet.cluster();
-        return Desired.of(Flannel.manifest(cluster, Flannel.Pods.of(cluster, PlannedFleet.inventory(fleet), running)));
+        return Desired.of(Flannel.manifest(cluster, Flannel.Pods.of(cluster, fleet.inventory(), running)));
     }
 
     private static Doc first(Doc containers) {

@@ -4,8 +4,8 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.step.Fleet;
 import io.kha.k8s.internal.json.Pods;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 
 /** {@code kube-proxy/healthy}: kube-proxy finds the API at the endpoint, and runs on every node with its present configuration. */

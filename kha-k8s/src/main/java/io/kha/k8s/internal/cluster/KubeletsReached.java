@@ -6,7 +6,7 @@ import io.kha.Kubeadm;
 import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.DryRun;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ManagedFields;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -16,7 +16,6 @@ import io.kha.k8s.internal.objects.ChangedFields;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -59,7 +58,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
                 due.stream()
                         .flatMap(each -> update(each).dryRun().map(DryRun::read).stream())
                         .toList(),
-                PlannedFleet.advisory(fleet).seen(Fleet.API));
+                fleet.advisory().seen(Fleet.API));
         var refusal = due.stream()
                 .flatMap(each -> update(each).refusal(owner).stream())
                 .findFirst();
@@ -111,7 +110,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
     /** Names the fields that a step takes from objects which stay: a manifest that is cut short looks like an ordinary edit. */
     static Optional<Diagnostic> warning(
             Reviewer.Draft plan, String step, String where, Function<Fleet, ManifestChanges> changes) {
-        var now = PlannedFleet.advisory(plan.fleet());
+        var now = plan.fleet().advisory();
         if (!now.answers(Fleet.API)
                 || !ApiRelease.of(now.cluster()).hasServerSideApply()
                 || plan.steps().stream().noneMatch(each -> each.id().equals(step))) {
@@ -172,7 +171,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
 
     /** The most that may be done, if only the apply will know the objects. */
     List<Op> bound() {
-        var fleetNow = PlannedFleet.advisory(fleet);
+        var fleetNow = fleet.advisory();
         var now = new ManifestChanges(all, addon, fleetNow.seen(Fleet.API), fleetNow);
         return Desired.inOrder(
                 all,

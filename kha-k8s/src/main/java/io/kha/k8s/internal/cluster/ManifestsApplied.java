@@ -6,16 +6,15 @@ import io.kha.Manifests;
 import io.kha.internal.objects.Installed;
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.step.Destructive;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -96,7 +95,7 @@ final class ManifestsApplied extends ApiStep implements Destructive {
     }
 
     private ManifestChanges changes(Seen seen, Fleet fleet) {
-        var api = PlannedFleet.advisory(fleet).seen(Fleet.API);
+        var api = fleet.advisory().seen(Fleet.API);
         return new ManifestChanges(cache.of(fleet.cluster()).in(addon.name(), api), true, seen, fleet);
     }
 
@@ -114,7 +113,7 @@ final class ManifestsApplied extends ApiStep implements Destructive {
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         var objects = cache.of(fleet.cluster());
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var api = now.seen(Fleet.API);
         var known = Records.ifKnown(() -> decideOnAnswers(api, now)).orElse(null) instanceof Decision.Change change
                 ? "; so far, " + change.reason()

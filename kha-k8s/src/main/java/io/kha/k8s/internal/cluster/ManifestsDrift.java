@@ -9,15 +9,14 @@ import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.ParseCache;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -78,7 +77,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
     }
 
     private static Seen now(Fleet fleet) {
-        return PlannedFleet.advisory(fleet).seen(Fleet.API);
+        return fleet.advisory().seen(Fleet.API);
     }
 
     @Override
@@ -92,9 +91,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
             var body = Secret.of(it.applyingBack(now(fleet)));
             var cell = new Cells.Cell<>(id() + each.path(), "with the values that controllers have set", _ -> body);
             ops.add(ObjectOps.apply(
-                    "apply " + each.name(),
-                    each.path(),
-                    PlannedFleet.cells(fleet).content(cell, Content::of)));
+                    "apply " + each.name(), each.path(), fleet.cells().content(cell, Content::of)));
         });
         return Decision.of(words(byHand), ops);
     }

@@ -15,8 +15,8 @@ import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepSeries;
 import io.kha.internal.util.Lists;
@@ -24,7 +24,6 @@ import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.step.Seen;
 import io.kha.step.Step;
@@ -241,7 +240,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
     /** Nothing is deleted that a plan cannot name now. What a restore brings back is left to the next plan. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         return Records.ifKnown(() -> decideOnAnswers(now.seen(Fleet.API), now)).orElse(Decision.satisfied());
     }
 

@@ -6,14 +6,13 @@ import io.kha.Loss;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -153,7 +152,7 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
     /** What a restore brings back is taken back by the next plan. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var wanted = wanted(fleet.cluster());
         var known =
                 Records.ifKnown(() -> decideOnAnswers(now.seen(Fleet.API), now)).orElse(Decision.satisfied());

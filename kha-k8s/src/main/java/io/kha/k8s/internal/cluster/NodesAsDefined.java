@@ -9,7 +9,7 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Retry;
 import io.kha.internal.step.Finding.Kind;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import java.util.LinkedHashMap;
 import java.util.List;

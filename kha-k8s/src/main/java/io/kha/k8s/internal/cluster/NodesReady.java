@@ -7,12 +7,11 @@ import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import java.util.HashMap;
@@ -76,7 +75,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
                 .collect(Collectors.toMap(Doc::name, Function.identity(), (a, _) -> a));
         var byAddress = new HashMap<String, Doc>();
         ready.values().forEach(node -> NodesAsDefined.addresses(node).forEach(at -> byAddress.putIfAbsent(at, node)));
-        boolean upgradeWaits = PlannedFleet.postpones(fleet, StepId.UPGRADE_KUBELET.id());
+        boolean upgradeWaits = fleet.postpones(StepId.UPGRADE_KUBELET.id());
         for (var host : fleet.answering(nodes(fleet.cluster()))) {
             var own = ready.get(host.name());
             var refusal = own == null

@@ -10,14 +10,13 @@ import io.kha.internal.objects.DryRun;
 import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.step.Cells;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.objects.ChangedFields;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -41,7 +40,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
 
     /** For dry runs, whose answers bind no saved plan. */
     private Seen now() {
-        return PlannedFleet.advisory(fleet).seen(Fleet.API);
+        return fleet.advisory().seen(Fleet.API);
     }
 
     private boolean changes() {
@@ -132,7 +131,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
                 .ifPresent(cell -> ops.add(ObjectOps.jsonPatch(
                         "take over the fields of " + desired.name() + " that are removed",
                         desired.path(),
-                        PlannedFleet.cells(fleet).content(cell, Content::of))));
+                        fleet.cells().content(cell, Content::of))));
         FoundObjects.givingBack(desired.name(), desired.path(), there, copy, dropped, fleet)
                 .ifPresent(ops::add);
         if (desired.isSecret()

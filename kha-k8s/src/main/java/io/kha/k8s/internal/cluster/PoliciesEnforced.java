@@ -9,9 +9,10 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeRouter;
 import io.kha.internal.step.AllAddons;
-import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.Wait;
@@ -19,8 +20,6 @@ import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -76,9 +75,7 @@ final class PoliciesEnforced extends ApiStep implements Reviewer {
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
-        if (!KubeRouter.isWanted(fleet)
-                && fleet instanceof PlannedFleet planned
-                && planned.leavesOut(id(), Fleet.API)) {
+        if (!KubeRouter.isWanted(fleet) && fleet.leavesOut(id(), Fleet.API)) {
             return Decision.satisfied(); // a restore has brought a controller that the plan could not see
         }
         return runs(seen, fleet)
@@ -90,7 +87,7 @@ final class PoliciesEnforced extends ApiStep implements Reviewer {
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         if (KubeRouter.isWanted(fleet)
                 || Records.ifKnown(() -> runs(now.seen(Fleet.API), now)).orElse(false)) {
             return Decision.change(OPEN, new ManifestChanges(objects(fleet), false, seen, fleet).bound());
@@ -103,7 +100,7 @@ final class PoliciesEnforced extends ApiStep implements Reviewer {
 
     /** While a host is absent the DaemonSet stays, to clean that node when it returns. It goes last, so an interrupted removal is resumed. */
     private static Decision removal(Doc daemonSet, Seen api, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet).seen(Fleet.API);
+        var now = fleet.advisory().seen(Fleet.API);
         var pods = Doc.list(now, PODS);
         // The image of a pod that has started is one that the nodes can get.
         var image = pods.stream()
@@ -154,7 +151,7 @@ final class PoliciesEnforced extends ApiStep implements Reviewer {
     public Review review() {
         return new Review(Topic.NETWORK, ErrorCode.NETWORK_PROBLEM, plan -> {
             var fleet = plan.fleet();
-            var now = PlannedFleet.advisory(fleet);
+            var now = fleet.advisory();
             if (!KubeRouter.isWanted(fleet)) {
                 return unenforced(plan);
             }
@@ -192,7 +189,7 @@ final class PoliciesEnforced extends ApiStep implements Reviewer {
 
     /** The cluster's DaemonSets without a controller that the plan removes, and those of the add-ons' manifests. */
     private List<Doc> daemonSetsAfter(Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
+        var now = fleet.advisory();
         var removes = fleet.cluster().network().enforcePolicies().isPresent();
         var live = Records.ifKnown(() -> Doc.list(now.seen(Fleet.API), PoliciesHold.DAEMON_SETS))
                 .orElse(List.of());

@@ -5,7 +5,7 @@ import io.kha.Host;
 import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedies;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.step.Cells;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Scope;
 import io.kha.step.Check;
 import io.kha.step.Decision;
@@ -28,7 +28,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A fleet whose API answered what it is given. */
-final class Given implements PlannedFleet, Seen {
+final class Given implements Fleet, Seen {
     private final Cluster cluster;
     private final Map<Read<?>, Object> answers = new HashMap<>();
     private final Map<Host, String> names = new HashMap<>();
