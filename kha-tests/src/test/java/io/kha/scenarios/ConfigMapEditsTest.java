@@ -17,7 +17,6 @@ import io.kha.Loss;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.simulation.base.Json;
-import io.kha.internal.util.DocumentText;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
@@ -69,7 +68,7 @@ class ConfigMapEditsTest {
         var document = Json.read(text(map, key));
         change.accept(document);
         var patch = Json.object();
-        patch.putObject("data").put(key, DocumentText.yaml(document));
+        patch.putObject("data").put(key, Json.yaml(document));
         assertTrue(fleet.ask("PATCH", MAPS + map, "application/merge-patch+json", patch.toString())
                 .found());
     }

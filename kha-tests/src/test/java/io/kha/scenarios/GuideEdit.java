@@ -10,7 +10,6 @@ import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.simulation.objects.Merges;
-import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
@@ -206,8 +205,7 @@ record GuideEdit(
     private static void manifest(SimulatedHost host, String program, Consumer<ObjectNode> change) {
         var pod = Json.read(host.text(HandEdit.manifest(program)));
         change.accept(pod);
-        var text =
-                DocumentText.yaml(pod).replaceAll("(?m)(- |: )\"([a-zA-Z/-][^\" ]*)\"$", "$1$2"); // as kubeadm quotes
+        var text = Json.yaml(pod).replaceAll("(?m)(- |: )\"([a-zA-Z/-][^\" ]*)\"$", "$1$2"); // as kubeadm quotes
         host.write(HandEdit.manifest(program), "0600", "root:root", text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -309,7 +307,7 @@ record GuideEdit(
         var document = Json.read(data(host, map).path(key).asString());
         change.accept(document);
         var patch = Json.object();
-        patch.putObject("data").put(key, DocumentText.yaml(document));
+        patch.putObject("data").put(key, Json.yaml(document));
         assertTrue(host.fleet()
                 .ask("PATCH", MAPS + map, "application/merge-patch+json", patch.toString())
                 .found());

@@ -2,6 +2,7 @@ package io.kha.internal.simulation.base;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Resources;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlTrees;
@@ -14,9 +15,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Documents in JSON, or in YAML, which is more of it. */
 public final class Json {
+    private static final YAMLMapper YAML =
+            YAMLMapper.builder(JsonTrees.yamlFactory().build()).build();
+
     private Json() {}
 
     public static ObjectNode object() {
@@ -53,6 +58,10 @@ public final class Json {
         } catch (UnreadableYaml e) {
             throw new IllegalArgumentException("not YAML: " + e.getMessage(), e);
         }
+    }
+
+    public static String yaml(ObjectNode document) {
+        return YAML.writeValueAsString(document);
     }
 
     /** The documents of a template, with its {@code ${names}} put in. */

@@ -7,7 +7,6 @@ import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.util.DocumentText;
 import io.kha.testing.SimulatedHost;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +101,7 @@ public record KubeadmAddons(SimulatedHost host, ApiObjects objects) {
         var map = Optional.ofNullable(objects.get(CONFIG))
                 .map(ObjectNode::deepCopy)
                 .orElseGet(Json::object);
-        map.withObject("/data").put("ClusterConfiguration", DocumentText.yaml(cluster));
+        map.withObject("/data").put("ClusterConfiguration", Json.yaml(cluster));
         objects.put(CONFIG, map);
     }
 }

@@ -12,7 +12,6 @@ import io.kha.internal.simulation.kubernetes.Controllers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.internal.util.Base64Text;
-import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.JsonTrees;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
@@ -66,7 +65,7 @@ public final class KubeadmInit implements Program {
     }
 
     private static String kubeletSettings(KubeadmConfig config, ObjectNode cluster) {
-        return DocumentText.yaml(config.document("KubeletConfiguration")
+        return Json.yaml(config.document("KubeletConfiguration")
                 .deepCopy()
                 .put("clusterDomain", asText(cluster.at("/networking/dnsDomain"), "cluster.local")));
     }
@@ -114,7 +113,7 @@ public final class KubeadmInit implements Program {
             cluster.withObject("/proxy").put("disabled", true);
         }
         var kubeadm = Json.object();
-        kubeadm.putObject("data").put("ClusterConfiguration", DocumentText.yaml(cluster));
+        kubeadm.putObject("data").put("ClusterConfiguration", Json.yaml(cluster));
         var kubelet = Json.object();
         kubelet.putObject("data").put("kubelet", kubeletSettings(config, cluster));
         for (var name : List.of("default", "kube-system", "kube-public", "kube-node-lease")) {

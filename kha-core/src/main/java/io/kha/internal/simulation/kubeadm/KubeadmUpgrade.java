@@ -14,7 +14,6 @@ import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.util.DocumentText;
 import io.kha.internal.util.Matches;
 import io.kha.testing.SimulatedHost;
 import java.util.List;
@@ -112,7 +111,7 @@ public record KubeadmUpgrade(SimulatedHost host) {
             var cluster = Json.read(asText(map.at("/data/ClusterConfiguration")));
             change.accept(cluster);
 
-            map.withObject("/data").put("ClusterConfiguration", DocumentText.yaml(cluster));
+            map.withObject("/data").put("ClusterConfiguration", Json.yaml(cluster));
         });
     }
 }

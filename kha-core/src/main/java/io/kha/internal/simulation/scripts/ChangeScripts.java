@@ -19,7 +19,6 @@ import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.internal.util.Base64Text;
-import io.kha.internal.util.DocumentText;
 import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -124,7 +123,7 @@ record ChangeScripts(SimulatedHost host) {
         var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/" + configMap);
         var old = objects.get(path);
         var map = old == null ? Json.object() : old.deepCopy();
-        map.withObject("/data").put(key, DocumentText.yaml(document));
+        map.withObject("/data").put(key, Json.yaml(document));
         objects.put(path, map);
     }
 
@@ -194,8 +193,7 @@ record ChangeScripts(SimulatedHost host) {
             var domain = asText(document(script, "ClusterConfiguration").at("/networking/dnsDomain"));
             host.write(
                     Kubelet.CONFIG,
-                    DocumentText.yaml(
-                            Json.read(asText(stored.at("/data/kubelet"))).put("clusterDomain", domain)));
+                    Json.yaml(Json.read(asText(stored.at("/data/kubelet"))).put("clusterDomain", domain)));
         }
         if (arguments.size() > 2) {
             var note = Notes.SETTINGS + "kubelet-flag-names"; // whatever a definition has ever named is replaced

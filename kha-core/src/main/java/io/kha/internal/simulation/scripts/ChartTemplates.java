@@ -8,7 +8,6 @@ import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.Controllers;
 import io.kha.internal.util.Base64Text;
-import io.kha.internal.util.DocumentText;
 import io.kha.testing.SimulatedHost;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -94,7 +93,7 @@ record ChartTemplates(SimulatedHost host, String name, String namespace) {
     private static void add(ObjectNode object, String text, ObjectNode release, StringBuilder manifest) {
         var annotations = object.at("/metadata/annotations");
         if (annotations.has("helm.sh/hook")) {
-            var hook = release.withArray("/hooks").addObject().put("manifest", DocumentText.yaml(object));
+            var hook = release.withArray("/hooks").addObject().put("manifest", Json.yaml(object));
             Stream.of(asText(annotations.path("helm.sh/hook-delete-policy")).split(","))
                     .forEach(hook.putArray("delete_policies")::add);
         } else {
