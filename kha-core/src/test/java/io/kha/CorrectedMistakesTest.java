@@ -1,6 +1,7 @@
 package io.kha;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Makes mistakes in a definition, and corrects them by the edits of their remedies alone. */
 class CorrectedMistakesTest {
@@ -139,6 +141,9 @@ class CorrectedMistakesTest {
             system: {proxy: {url: "proxy.example.org:3128"}}             | system: {proxy: {url: "http://proxy.example.org:3128"}}
             images: {mirror: {docker.io: mirror.example.org}}            | images: {mirror: {docker.io: "https://mirror.example.org"}}
             images: {mirror: {quay.io: ["https://a.org", b.org]}}        | images: {mirror: {quay.io: ["https://a.org", "https://b.org"]}}
+            pools: [{name: a, hosts: [10.0.0.21, 10.0.0.22]}] ## leaving: [10.0.0.22] | pools: [{name: a, hosts: [10.0.0.21]}] ## leaving: [10.0.0.22]
+            pools: [{name: a, hosts: [10.0.0.21, 10.0.0.22], kubeletArgs: {v: 2, node-ip: 10.0.0.21}}] | pools: [{name: a, hosts: [10.0.0.21, 10.0.0.22], kubeletArgs: {v: 2}}]
+            pools: [{name: a, hosts: [10.0.0.21, 10.0.0.22], kubelet: {providerID: b}}] | pools: [{name: a, hosts: [10.0.0.21, 10.0.0.22]}]
             downloads: {mirror: mirror.example.org}                      | downloads: {mirror: "https://mirror.example.org"}
             pools: [{name: masters, taints: [{key: a, effect: NoSchedule}]}] ## workers: [10.0.0.21] | pools: [{name: masters, taints: ["a:NoSchedule"]}] ## workers: [10.0.0.21]
             """)
@@ -192,6 +197,71 @@ class CorrectedMistakesTest {
             }
             assertEquals(LARGE, corrected(text, 4), "seed " + seed + ": " + mistakes.subList(0, 4));
         }
+    }
+
+    @Test
+    void onlyTheFieldsThatAnOldKubeProxyLacksAreRemoved() {
+        var old = "kubernetes: 1.8.15 ## kubeadm: {kubeProxy: {%sconntrack: {%smin: 9}}}";
+        var text = with(old.formatted("colour: blue, ", "shade: dark, "));
+        var problem = problems(text).stream()
+                .filter(it -> it.where().equals("kubeadm.kubeProxy"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(
+                with(old.formatted("", "")),
+                Definition.edit(text, edits(problem).findFirst().orElseThrow()));
+    }
+
+    @Test
+    void noEditDropsTheSshSettingsOfAHost() {
+        var problems = problems(with("workers: [{address: 10.0.0.21/24, ssh: {user: ops}}]"));
+        assertEquals("write 10.0.0.21", problems.getFirst().remedy());
+        assertEquals(List.of(), edits(problems.getFirst()).toList());
+    }
+
+    @Test
+    void aKeyIsNotRenamedToOneThatIsThere() {
+        var text = with("kubeadm: {extraArgs: {apiserver: {--v: 2, v: 3}}}");
+        var fix = edits(problems(text).getFirst()).findFirst().orElseThrow();
+        assertEquals(
+                ErrorCode.UNSUPPORTED,
+                assertThrows(KhaException.class, () -> Definition.edit(text, fix))
+                        .code());
+    }
+
+    @Test
+    void movingAKeyLosesNoComment() {
+        var text = """
+                kubeadm:
+                  timeout: 10m
+                extraArgs: # why
+                  # first
+                  apiserver:
+                    a: "b # c" # last
+                """;
+        assertEquals(SMALL + """
+                kubeadm:
+                  timeout: 10m
+                  extraArgs:
+                    apiserver:
+                      a: "b # c"
+                # why
+                # last
+                # first
+                """, corrected(SMALL + text, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kubeadm: {extraArgs: {apiserver: [--v=2, --oidc-client-secret=hunter2]}}",
+                "kubeadm: {extraArgs: {apiserver: [--token=hunter2]}}",
+                "addons: {install: [{name: a, chart: c, repository: 'https://a.org', version: 1.0.0, secretValue: [a=hunter2, b=hunter2]}]}"
+            })
+    void aListOfEntriesIsNotRepeatedWithItsSecrets(String mistake) {
+        var json = problems(with(mistake)).getFirst().toJson();
+        assertTrue(json.contains("write each entry as"), json);
+        assertFalse(json.contains("hunter2"), json);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.kha.internal.checks;
 
 import io.kha.Host;
+import io.kha.internal.model.Draft;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
@@ -20,9 +21,10 @@ final class Corrections {
     private Corrections() {}
 
     /** For the address of a host, which people write as they do for {@code ssh} or {@code ip}. */
-    static Remedies host(Host given, Findings findings) {
+    static Remedies host(Host given, Draft draft, Findings findings) {
         var text = given.address();
-        boolean bare = given.equals(Host.of(text)); // an edit of the entry would drop its name or its port
+        // An edit replaces the whole entry, which would drop a name, a port or SSH settings.
+        boolean bare = given.equals(Host.of(text)) && !draft.ssh().hosts().containsKey(given.name());
         var range = Ip.DASHED_RANGE.matcher(text);
         if (range.matches()) {
             var meant = range.replaceFirst("$1[$2:$3]");

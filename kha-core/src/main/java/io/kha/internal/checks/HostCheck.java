@@ -47,7 +47,7 @@ final class HostCheck implements Check {
             add(all, Role.MEMBER, "etcd.members", draft.etcdMembers());
         }
         add(all, Role.LEAVING, "leaving", draft.leaving());
-        all.forEach(n -> single(n, findings));
+        all.forEach(n -> single(n, draft, findings));
         edges(all, draft, findings);
         families(all, findings);
         duplicates(all, findings);
@@ -71,11 +71,11 @@ final class HostCheck implements Check {
         }
     }
 
-    private static void single(Named named, Findings findings) {
+    private static void single(Named named, Draft draft, Findings findings) {
         Host host = named.host();
         var trouble = Ip.trouble(host.address()).filter(_ -> !Ip.isDnsName(host.address()));
         trouble.ifPresent(t -> findings.error(
-                named.where(), Shown.quoted(host.address()) + " " + t, Corrections.host(host, findings)));
+                named.where(), Shown.quoted(host.address()) + " " + t, Corrections.host(host, draft, findings)));
         boolean derived = host.name().equals(Host.of(host.address()).name());
         if (!NameForms.node(host.name()) && (trouble.isEmpty() || !derived)) {
             findings.error(
@@ -161,7 +161,7 @@ final class HostCheck implements Check {
                         Shown.plain(named.host().name())
                                 + " is listed in `leaving` for removal from the cluster, but is still in "
                                 + sameName.where(),
-                        KeyEdits.remove("the host from its pool too"));
+                        KeyEdits.remove("the host from its pool too", sameName.where()));
             } else if (sameAddress != null && named.role() == Role.LEAVING && sameAddress.role() != Role.LEAVING) {
                 findings.error(
                         named.where(),

@@ -135,7 +135,11 @@ final class KubeadmCheck implements Check {
             findings.error(
                     "kubeadm.kubeProxy",
                     "kube-proxy " + release.version() + " has no flag for " + Shown.plain(String.join(", ", unknown)),
-                    Remedies.either(KeyEdits.remove("these fields"), "use Kubernetes 1.9 or later"));
+                    Remedies.either(
+                            KeyEdits.removeAll(
+                                    "these fields",
+                                    unknown.stream().map(Shown::plain).toArray(String[]::new)),
+                            "use Kubernetes 1.9 or later"));
         }
         if (!kubeadm.kubelet().isEmpty() && !(units ? release.hasKubeletFile() : release.joins())) {
             findings.error(

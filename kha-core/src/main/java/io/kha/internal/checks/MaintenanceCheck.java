@@ -75,10 +75,7 @@ final class MaintenanceCheck implements Check {
 
     private static void gates(String where, List<Gate> gates, Draft draft, Findings findings) {
         if (!gates.isEmpty() && VersionCheck.lacks(draft, Release::isMaintained)) {
-            findings.error(
-                    where,
-                    "nodes before Kubernetes 1.15 cannot be drained by kha",
-                    KeyEdits.remove("maintenance.beforeDrain and maintenance.afterReturn"));
+            findings.error(where, "nodes before Kubernetes 1.15 cannot be drained by kha", KeyEdits.remove(where));
         }
         for (int i = 0; i < gates.size(); i++) {
             gate(where + "[" + i + "]", gates.get(i), findings);

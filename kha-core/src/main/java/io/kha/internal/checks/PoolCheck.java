@@ -130,7 +130,13 @@ final class PoolCheck implements Check {
                 .forEach(name -> findings.error(
                         where,
                         name + " must differ for each host, but the pool has " + nodes + " hosts",
-                        Remedies.either(KeyEdits.remove("it"), "give each of these hosts a separate pool")));
+                        Remedies.either(
+                                KeyEdits.remove(
+                                        "it",
+                                        where
+                                                + (pool.kubeletArgs().containsKey(name) ? ".kubeletArgs." : ".kubelet.")
+                                                + name),
+                                "give each of these hosts a separate pool")));
     }
 
     /** Checks what labels and taints have in common. */

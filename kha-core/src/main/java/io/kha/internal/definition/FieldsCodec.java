@@ -40,7 +40,7 @@ final class FieldsCodec implements Codec<Map<String, Object>> {
         if (value instanceof Value.Fields fields) {
             return Optional.of(mapping(fields, context));
         }
-        context.error(value, ValueNames.what(value) + " is not a mapping", MapCodec.remedy(value));
+        context.error(value, ValueNames.what(value) + " is not a mapping", MapCodec.remedy(value, false));
         return Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package io.kha.internal.definition;
 
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.util.SecretRule;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,10 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
             return Optional.of(Map.of());
         }
         if (!(given instanceof Value.Fields mapping)) {
-            context.error(given, ValueNames.what(given) + " is not a mapping", remedy(given));
+            context.error(
+                    given,
+                    ValueNames.what(given) + " is not a mapping",
+                    remedy(given, value instanceof ContentCodec<?> it && it.secret()));
             return Optional.empty();
         }
         var read = new LinkedHashMap<String, T>();
@@ -39,8 +43,8 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
         return Optional.of(read);
     }
 
-    /** The remedy for a mapping whose keys the author chooses. People write flags as on a command line. */
-    static Remedies remedy(Value given) {
+    /** The remedy for a mapping whose keys the author chooses. People write flags as on a command line. It repeats no secret. */
+    static Remedies remedy(Value given, boolean secret) {
         if (Meant.declines(given)) {
             return Meant.REMOVE;
         }
@@ -56,10 +60,11 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
                 .stream().map(it -> FLAG.matcher(Meant.text(it))).toList();
         var flags = new LinkedHashMap<String, String>();
         all.stream().filter(Matcher::matches).forEach(it -> flags.put(it.group(1), it.group(2)));
+        flags.replaceAll((name, text) -> secret || SecretRule.looksSecret(name, text) ? SecretRule.MASK : text);
         return KeyEdits.set(KeyEdits.HERE, flags)
                 .when(flags.size() == all.size() && flag.matches())
                 .as("write each entry as "
-                        + (flag.matches() ? flag.group(1) + ": \"" + flag.group(2) + "\"" : "name: value")
+                        + (flag.matches() ? flag.group(1) + ": \"" + flags.get(flag.group(1)) + "\"" : "name: value")
                         + " on a line of its own, without a - in front");
     }
 

@@ -4,6 +4,7 @@ import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.definition.Span.Entry;
 import io.kha.internal.definition.Span.Kind;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -130,8 +131,39 @@ final class Splices {
     }
 
     /** Gives the key of a mapping's entry another name. */
-    void rename(Entry entry, String key) {
+    void rename(Span parent, Entry entry, String key) {
+        if (parent.entry(key) != null) {
+            throw refusal(entry.start(), "the key " + Shown.quoted(key) + " is there already", "merge the two by hand");
+        }
         splice(entry.start(), blanksBefore(entry.mark() - 1), writer.flow(key));
+    }
+
+    /** Copies the comments at the ends of an entry's lines above it, so that they outlast its removal. Only for block style. */
+    void keepLineComments(Span parent, Entry entry) {
+        if (!parent.flow) {
+            var bare = new StringBuilder(text);
+            blankOut(entry, bare);
+            var lines =
+                    bare.substring(entry.start(), nextLine(entry.value().end)).lines();
+            putAbove(
+                    entry,
+                    lines.map(String::strip)
+                            .filter(line -> line.indexOf('#') > 0)
+                            .map(line -> line.substring(line.indexOf('#')))
+                            .toList());
+        }
+    }
+
+    /** Overwrites keys and single values, so that each # that is left belongs to a comment. */
+    private void blankOut(Entry entry, StringBuilder bare) {
+        var value = entry.value();
+        IntStream.range(entry.start(), entry.mark()).forEach(at -> bare.setCharAt(at, '_'));
+        if (value.kind == Kind.SCALAR) {
+            IntStream.range(value.start, value.end)
+                    .filter(at -> !isBreak(text.charAt(at)))
+                    .forEach(at -> bare.setCharAt(at, '_'));
+        }
+        value.entries.forEach(each -> blankOut(each, bare));
     }
 
     /** Removes and adds entries, after all changes within those that stay. In block style, at least one must be left. */

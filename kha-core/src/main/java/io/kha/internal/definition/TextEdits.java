@@ -54,8 +54,9 @@ final class TextEdits {
         switch (action.id()) {
             case "set" -> text.replace(place.parent, place.entry, value(action));
             case "remove" -> remove(place);
-            case "rename-key" -> text.rename(place.entry, FixEdits.argument(action, "name"));
+            case "rename-key" -> text.rename(place.parent, place.entry, FixEdits.argument(action, "name"));
             case "move-key" -> {
+                text.keepLineComments(place.parent, place.entry);
                 remove(place);
                 return new TextEdits(name, text.result())
                         .add(
