@@ -37,7 +37,7 @@ public class TransportException extends KhaException {
 
     private final Kind kind;
     private final String host;
-    private final String reason;
+    private final @Nullable String reason; // null in an exception that an earlier version serialized
     private transient @Nullable Diagnostic parts;
 
     /** Creates an exception about the host of this name. */
@@ -100,7 +100,7 @@ public class TransportException extends KhaException {
 
     /** The message without the name of the host. */
     public String reason() {
-        return reason;
+        return reason != null ? reason : String.valueOf(getMessage());
     }
 
     /** The name of the host. */
