@@ -2,10 +2,10 @@ package io.kha.lab;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.kha.Event;
-import io.kha.Hooks;
 import io.kha.Kha;
 import io.kha.Secret;
 import io.kha.examples.Lab;
+import io.kha.fixtures.Hooks;
 import io.kha.ssh.Ssh;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -3,10 +3,10 @@ package io.kha.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.Hooks;
 import io.kha.Kha;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.fixtures.Hooks;
 import io.kha.internal.step.Source;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;

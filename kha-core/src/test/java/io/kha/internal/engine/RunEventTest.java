@@ -4,9 +4,9 @@ import static io.kha.internal.engine.Bench.*;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.Event;
-import io.kha.Hooks;
 import io.kha.Kha;
 import io.kha.RunEvent;
+import io.kha.fixtures.Hooks;
 import io.kha.internal.step.Source;
 import io.kha.step.Decision;
 import io.kha.step.Recipe;

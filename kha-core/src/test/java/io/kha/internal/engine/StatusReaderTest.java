@@ -6,8 +6,8 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import io.kha.Hooks;
 import io.kha.Kha;
+import io.kha.fixtures.Hooks;
 import io.kha.internal.step.StatusPart;
 import io.kha.step.ClusterApi;
 import io.kha.step.Recipe;
