@@ -3,7 +3,7 @@ package io.kha.internal.nodes;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Version;
-import io.kha.internal.step.Fleet;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;

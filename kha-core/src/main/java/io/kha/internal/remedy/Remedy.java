@@ -3,7 +3,7 @@ package io.kha.internal.remedy;
 import io.kha.Cluster;
 import io.kha.Fix;
 import io.kha.Wording;
-import io.kha.internal.step.Fleet;
+import io.kha.step.Fleet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
