@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
+import io.kha.Report;
 import io.kha.Addons;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -74,6 +76,8 @@ class HealthTest {
     private void is(Cluster cluster, State state) {
         var report = kha.verify(cluster);
         assertEquals(state, report.health().orElseThrow().state(), report::toString);
+        var copy = new Report(new ArrayList<>(report.checks()), new ArrayList<>(report.findings()), report.health(), report.rootCause(), report.groups(), report.leaders());
+        assertEquals(List.of(report, report.health()), List.of(copy, copy.health()));
     }
 
     @Test

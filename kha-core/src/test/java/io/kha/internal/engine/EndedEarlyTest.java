@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import static io.kha.internal.engine.Bench.*;
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.internal.util.JsonTrees;
 import io.kha.Cancellation;
 import io.kha.ErrorCode;
 import io.kha.Event;
@@ -318,7 +319,7 @@ class EndedEarlyTest {
                     told.stream().filter(Event.Proven.class::isInstance).count());
             assertEquals(1, applied.diagnostics().size());
             assertTrue(applied.toString().contains("IllegalArgumentException: the display's own"), applied::toString);
-            assertTrue(applied.toJson().contains("the display's own"), applied::toJson);
+            assertEquals(applied, JsonTrees.JSON.readValue(applied.toJson(), Outcome.Applied.class));
 
             broken.set(false);
             bench.fleet.host("m1").delete("/opt/a");
