@@ -25,7 +25,13 @@ public sealed interface Outcome extends JsonDocument {
      * @param executions the number of remote executions, on all hosts
      * @param diagnostics a warning if a listener has thrown an exception
      */
-    record Applied(int changes, int executions, @JsonProperty(access = JsonProperty.Access.READ_WRITE) List<Diagnostic> diagnostics) implements Outcome {
+    record Applied(
+            int changes,
+            int executions,
+
+            @JsonProperty(access = JsonProperty.Access.READ_WRITE)
+            List<Diagnostic> diagnostics)
+            implements Outcome {
         /** Copies the list. JSON readers pass null for a document without it. */
         public Applied {
             diagnostics = List.copyOf(Objects.requireNonNullElse(diagnostics, List.of()));

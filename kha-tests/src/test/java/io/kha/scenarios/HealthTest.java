@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
-import io.kha.Report;
 import io.kha.Addons;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -20,9 +18,11 @@ import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Manifests;
 import io.kha.Metrics;
+import io.kha.Report;
 import io.kha.SnapshotTimer;
 import io.kha.testing.SimulatedFleet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -76,7 +76,13 @@ class HealthTest {
     private void is(Cluster cluster, State state) {
         var report = kha.verify(cluster);
         assertEquals(state, report.health().orElseThrow().state(), report::toString);
-        var copy = new Report(new ArrayList<>(report.checks()), new ArrayList<>(report.findings()), report.health(), report.rootCause(), report.groups(), report.leaders());
+        var copy = new Report(
+                new ArrayList<>(report.checks()),
+                new ArrayList<>(report.findings()),
+                report.health(),
+                report.rootCause(),
+                report.groups(),
+                report.leaders());
         assertEquals(List.of(report, report.health()), List.of(copy, copy.health()));
     }
 

@@ -214,9 +214,7 @@ final class Planner {
     }
 
     private long errors() {
-        return problems.stream()
-                .filter(p -> p.severity() == Diagnostic.Severity.ERROR)
-                .count();
+        return problems.stream().filter(Diagnostic::isError).count();
     }
 
     /** A review may ask for what no step has read. Each round gets an answer or a silence, so this ends. */
@@ -292,9 +290,7 @@ final class Planner {
 
     /** Whether a host has problems of its own. */
     private boolean refused(Host host) {
-        return problems.stream()
-                .anyMatch(p ->
-                        p.severity() == Diagnostic.Severity.ERROR && p.where().equals(host.name()));
+        return problems.stream().anyMatch(p -> p.isError() && p.where().equals(host.name()));
     }
 
     /** An error if the gate between two hosts cannot run: the next host must not be changed unless the host before is well. */

@@ -3,7 +3,6 @@ package io.kha.internal.engine;
 import static io.kha.internal.engine.Bench.*;
 import static org.junit.jupiter.api.Assertions.*;
 
-import io.kha.internal.util.JsonTrees;
 import io.kha.Cancellation;
 import io.kha.ErrorCode;
 import io.kha.Event;
@@ -14,6 +13,7 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.PlannedStep;
+import io.kha.internal.util.JsonTrees;
 import io.kha.step.Decision;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
