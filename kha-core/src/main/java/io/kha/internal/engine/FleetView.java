@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.Deferred;
@@ -17,6 +18,7 @@ import io.kha.transport.Read;
 import io.kha.transport.TransportException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -103,8 +105,8 @@ final class FleetView implements Fleet {
     }
 
     @Override
-    public Optional<Plan> appliedPlan() {
-        return Optional.ofNullable(facts.applied);
+    public Optional<List<Loss>> approvedLosses() {
+        return Optional.ofNullable(facts.applied).map(Plan::destroys);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.kha.transport.Reply;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +94,7 @@ final class Runner {
         this.secondCheck = new SecondCheck(() -> view(null, cells), survey, facts, failure);
         this.lateReads = new LateReads(
                 graph, connections, survey, facts, failure, listener, busy::add, this::idle, this::apiMayStart);
-        this.approved = view(null, cells).appliedPlan().orElse(plan);
+        this.approved = Objects.requireNonNullElse(facts.applied, plan);
         this.lossCheck = new LossCheck(approved, job, facts, lateReads, failure, () -> view(null, cells));
         this.recovery = new Recovery(plan.cluster(), graph, connections, facts, survey, failure, listener, this::idle);
     }

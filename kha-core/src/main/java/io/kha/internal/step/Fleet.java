@@ -2,8 +2,9 @@ package io.kha.internal.step;
 
 import io.kha.Diagnostic;
 import io.kha.Host;
-import io.kha.Plan;
+import io.kha.Loss;
 import io.kha.transport.TransportException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -60,8 +61,8 @@ public interface Fleet extends io.kha.step.Fleet {
         return false;
     }
 
-    /** The plan whose steps are running; empty while planning. */
-    default Optional<Plan> appliedPlan() {
+    /** What the plan whose steps are running destroys; empty while planning. */
+    default Optional<List<Loss>> approvedLosses() {
         return Optional.empty();
     }
 

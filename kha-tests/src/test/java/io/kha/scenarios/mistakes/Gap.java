@@ -68,7 +68,7 @@ enum Gap {
                         Fleet.class.getClassLoader(),
                         new Class<?>[] {Fleet.class},
                         (_, asked, its) ->
-                                asked.getName().equals("appliedPlan") ? Optional.empty() : call(fleet, asked, its));
+                                asked.getName().equals("approvedLosses") ? Optional.empty() : call(fleet, asked, its));
             }
             return method.getName().equals("losses") ? List.of() : call(step, method, arguments);
         };

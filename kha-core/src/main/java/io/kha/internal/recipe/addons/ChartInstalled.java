@@ -2,7 +2,6 @@ package io.kha.internal.recipe.addons;
 
 import io.kha.Chart;
 import io.kha.Loss;
-import io.kha.Plan;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.Known;
@@ -107,7 +106,7 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
 
     private List<Loss> unnamed(Fleet fleet) {
         var losses = lost(fleet.advisory());
-        var named = fleet.appliedPlan().map(Plan::destroys).orElse(losses).stream()
+        var named = fleet.approvedLosses().orElse(losses).stream()
                 .map(it -> it.kind() + it.name())
                 .collect(Collectors.toSet());
         return losses.stream()
