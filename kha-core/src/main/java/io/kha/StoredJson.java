@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.InputCoercionException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.CoercionAction;
@@ -101,7 +102,7 @@ record StoredJson(String document, JsonNode tree) {
         if (type == boolean.class || type == Boolean.class) {
             return "not true or false";
         } else if (type.isPrimitive() || type == OptionalInt.class || type == OptionalLong.class) {
-            return "not a number";
+            return "not a whole number";
         } else if (type.isEnum()) {
             return "none of " + List.of(type.getEnumConstants());
         } else if (type.isRecord() || Map.class.isAssignableFrom(type)) {
@@ -130,6 +131,7 @@ record StoredJson(String document, JsonNode tree) {
                 .annotationIntrospector(new RecordIntrospector())
                 .addModule(types)
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+                .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                 .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
                 .withCoercionConfig(
                         LogicalType.Textual,

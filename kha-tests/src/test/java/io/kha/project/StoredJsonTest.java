@@ -301,7 +301,8 @@ class StoredJsonTest {
             /hosts/0/name         | null        | is missing
             /hosts/0/name         | 1           | is not a string
             /hosts/0/roles        | "master"    | is not a list
-            /etcd/0/size          | true        | is not a number
+            /etcd/0/size          | true        | is not a whole number
+            /etcd/0/size          | 1.5         | is not a whole number
             /leaders/etcd/changes | 99999999999 | is too large
             /leaders/etcd         | []          | is not an object
             """)

@@ -29,7 +29,8 @@ public final class PlanIdentity {
                 .filter(placement -> placement.step() instanceof HostReset)
                 .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
                 .flatMap(host -> ownership.whyNotReset(host).stream())
-                .filter(why -> plan.errors().stream().noneMatch(it -> it.where().equals(why.where()) || it.code() == ErrorCode.OTHER_CLUSTER))
+                .filter(why -> plan.errors().stream()
+                        .noneMatch(it -> it.where().equals(why.where()) || it.code() == ErrorCode.OTHER_CLUSTER))
                 .map(why -> Remedies.of(why)
                         .error(
                                 ErrorCode.OTHER_CLUSTER,
