@@ -2,14 +2,18 @@ package program;
 
 import static io.kha.Kubeadm.Component.APISERVER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.ConfigFile;
 import io.kha.Diagnostic;
 import io.kha.Dns;
 import io.kha.Hardening;
+import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Pool;
@@ -74,6 +78,61 @@ class LostSettingsTest {
         for (var each : List.of(plain, prod, staging, prod)) {
             assertEquals(List.of(), warnings(each));
         }
+    }
+
+    @Test
+    void aDroppedModeOfAFileIsNamed() {
+        var file = ConfigFile.text("a");
+        var _ = file.mode("0600");
+        assertEquals(
+                List.of(DROPPED.formatted("ConfigFile.mode")),
+                warnings(cluster(c -> c.system(s -> s.file("/etc/a.conf", file)))));
+    }
+
+    @Test
+    @SuppressWarnings("CheckReturnValue")
+    void aDroppedCopyOfAClusterIsNamed_butNotOneThatIsPlannedLater() {
+        var cluster = cluster(_ -> {});
+        var later = cluster.with(c -> c.addWorkers("10.0.0.2"));
+        var _ = cluster.with(c -> c.addWorkers("10.0.0.3"));
+        assertThrows(InvalidClusterException.class, () -> cluster.with(c -> c.kubernetes("x")));
+        assertEquals(List.of(), warnings(cluster));
+
+        cluster.with(c -> c.addWorkers("10.0.0.4"));
+        assertEquals(
+                List.of("the result of Cluster.with is dropped, so this plan lacks that change"), warnings(cluster));
+        assertEquals(List.of(), warnings(later));
+    }
+
+    @Test
+    void aReplacedSectionIsNamed_unlessNothingIsLostOrItWasResetFirst() {
+        var cluster = cluster(c -> c.kubeadm(k -> k.certSans("a.example.org")));
+        var other = Kubeadm.defaults().bindPort(7443);
+        assertEquals(
+                List.of("Builder.kubeadm has replaced the earlier settings of its section"),
+                warnings(cluster.with(c -> c.kubeadm(other))));
+        assertEquals(List.of(), warnings(cluster.with(c -> c.kubeadm(other.certSans("a.example.org")))));
+        assertEquals(
+                List.of(),
+                warnings(cluster.with(c -> c.kubeadm(Kubeadm.defaults()).kubeadm(other))));
+        assertEquals(
+                List.of(),
+                warnings(cluster.with(
+                        c -> c.kubeadm(k -> k.certSans(new String[0]).bindPort(7443)))));
+    }
+
+    @Test
+    void aRefusedFunctionNamesItsSetter_andLeavesNoWarning() {
+        var cluster = cluster(_ -> {});
+        var said = assertThrows(
+                        IllegalArgumentException.class,
+                        () -> cluster.with(c -> c.dns(d -> d.replicas(3)).kubeadm(k -> {
+                            var _ = k.certSans("a.example.org");
+                            return k.bindPort(7443);
+                        })))
+                .getMessage();
+        assertTrue(said.matches(".* a setter \\(Kubeadm.certSans at LostSettingsTest.java:\\d+\\), .*"), said);
+        assertEquals(List.of(), warnings(cluster.with(c -> c.addWorkers("10.0.0.2"))));
     }
 
     @Test

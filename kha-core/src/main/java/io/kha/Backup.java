@@ -18,6 +18,9 @@ public final class Backup {
 
     private final boolean unencrypted;
 
+    /** Whether {@link #encrypted} was called on this value. A program that then writes this one has probably dropped the result. */
+    private volatile boolean keyOffered;
+
     private Backup(Object place, Optional<Secret> key, boolean unencrypted) {
         this.place = place;
         this.key = key;
@@ -44,7 +47,8 @@ public final class Backup {
     }
 
     /**
-     * The same backup, encrypted.
+     * Returns the same backup, encrypted. kha then refuses to write the value that this was called on, if that has neither a key nor is
+     * declared {@link #unencrypted}.
      *
      * @param key a passphrase or random bytes. Nobody can read the file without it
      */
@@ -52,6 +56,7 @@ public final class Backup {
         if (key.reveal().length == 0) {
             throw new IllegalArgumentException("the backup's key is empty");
         }
+        keyOffered = true;
         return new Backup(place, Optional.of(key), false);
     }
 
@@ -60,9 +65,17 @@ public final class Backup {
         return new Backup(place, Optional.empty(), true);
     }
 
-    /** Refuses to send the cluster's keys in plain text to a stream, which has no file mode to protect them, unless that was asked for. */
+    /** Refuses to write the cluster's keys in plain text, unless that was asked for, if a key was dropped or no file mode protects them. */
     void requireProtection(Wording wording) {
-        if (place instanceof OutputStream && key.isEmpty() && !unencrypted) {
+        if (key.isPresent() || unencrypted) {
+            return;
+        }
+        if (keyOffered) {
+            throw ErrorCode.INVALID_CALL.exception(
+                    "this backup is not encrypted: encrypted(key) was called on it, but returns a new backup",
+                    "write backup = backup.encrypted(key); or pass backup.unencrypted() if you want no encryption");
+        }
+        if (place instanceof OutputStream) {
             throw ErrorCode.INVALID_CALL.exception(
                     "this backup is not encrypted, and would expose the cluster's CA keys and Secrets",
                     Remedy.ENCRYPT_BACKUP.in(wording));

@@ -1,5 +1,7 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
+import io.kha.internal.util.DroppedResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +39,9 @@ public final class Cancellation {
      * Returns a new token with the same window, which is cancelled with this one or {@linkplain #after after a time}. Cancelling the new token
      * does not cancel this one.
      */
+    @CheckReturnValue
     public Cancellation orAfter(Duration limit) {
+        DroppedResult.refuse("cancellation = cancellation.orAfter(limit)");
         return new Cancellation(window, this, Objects.requireNonNull(limit, "limit"));
     }
 

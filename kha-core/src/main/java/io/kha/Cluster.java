@@ -8,6 +8,7 @@ import io.kha.internal.model.HostMoves;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.DroppedResult;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -35,8 +38,11 @@ public final class Cluster implements JsonDocument {
     private final Map<String, String> dnsNames; // by address
     private final Wording wording;
 
-    /** The calls of a program that have replaced a list of the builder; see {@link LostSettings}. */
-    final List<String> replacing;
+    /** The warnings of calls that have replaced a list or a section of the builder; see {@link LostSettings}. */
+    final List<Diagnostic> replacing;
+
+    /** The calls of {@link #with} on this cluster whose results a program has dropped. */
+    final Set<String> droppedCopies = ConcurrentHashMap.newKeySet();
 
     private final @Nullable BuiltWith builtWith; // null for a definition alone
     final Function<BuiltWith, Cluster> asBuilt = built -> new Cluster(this, built, Cluster.this.replacing);
@@ -52,7 +58,7 @@ public final class Cluster implements JsonDocument {
         this.warnings = Diagnostics.all(ErrorCode.INVALID_DEFINITION, warnings);
     }
 
-    private Cluster(Cluster definition, @Nullable BuiltWith builtWith, List<String> replacing) {
+    private Cluster(Cluster definition, @Nullable BuiltWith builtWith, List<Diagnostic> replacing) {
         this.replacing = replacing;
         this.builtWith = builtWith;
         this.sources = definition.sources;
@@ -88,13 +94,14 @@ public final class Cluster implements JsonDocument {
     @CheckReturnValue
     public Cluster with(Consumer<? super Builder> settings) {
         var built = Given.changed(new Builder(draft), settings).build(wording);
+        DroppedResult.call().ifPresent(droppedCopies::add);
         // The copy still knows the names of its secrets, whether its definition was trusted, and what it was built
         // with.
         var copy = new Cluster(built.draft, built.warnings, Map.of(), wording, sources.afterChange());
         return new Cluster(copy, builtWith, List.of()).replacing(Lists.concat(replacing, built.replacing));
     }
 
-    private Cluster replacing(Collection<String> calls) {
+    private Cluster replacing(Collection<Diagnostic> calls) {
         return calls.isEmpty()
                 ? this
                 : new Cluster(this, builtWith, calls.stream().distinct().toList());
@@ -323,10 +330,12 @@ public final class Cluster implements JsonDocument {
      */
     public static final class Builder {
         final MutableDraft values;
-        private final List<String> replacing = new ArrayList<>();
+        private final String name;
+        private final List<Diagnostic> replacing = new ArrayList<>();
 
         private Builder(Draft draft) {
             values = new MutableDraft(draft);
+            name = draft.name();
         }
 
         private Builder set(Consumer<MutableDraft> change) {
@@ -338,7 +347,20 @@ public final class Cluster implements JsonDocument {
             var before = list.apply(values);
             change.accept(values);
             if (SetterCalls.replaces(before, list.apply(values))) {
-                SetterCalls.running(Builder.class).ifPresent(replacing::add);
+                SetterCalls.running(Builder.class)
+                        .ifPresent(call -> replacing.add(LostSettings.replacedList(name, call)));
+            }
+            return this;
+        }
+
+        /** Sets a whole section, which a program could also have changed with a function. */
+        private Builder section(Function<MutableDraft, Setting> section, Consumer<MutableDraft> change) {
+            var before = section.apply(values);
+            change.accept(values);
+            var defaults = section.apply(new MutableDraft(Draft.named(name)));
+            if (LostSettings.loses(defaults, before, section.apply(values))) {
+                SetterCalls.running(Builder.class)
+                        .ifPresent(call -> replacing.add(LostSettings.replacedSection(name, call)));
             }
             return this;
         }
@@ -540,7 +562,7 @@ public final class Cluster implements JsonDocument {
 
         /** Sets the charts and manifests that run in the cluster. The default is {@link Addons#none()}. */
         public Builder addons(Addons addons) {
-            return set(v -> v.addons = Objects.requireNonNull(addons, "addons"));
+            return section(v -> v.addons, v -> v.addons = Objects.requireNonNull(addons, "addons"));
         }
 
         /** Changes the charts and manifests, and keeps the others: {@code c.addons(a -> a.add(chart))}. */
@@ -608,7 +630,7 @@ public final class Cluster implements JsonDocument {
 
         /** Sets the source of the container images. The default is {@link Images#pulled()}. */
         public Builder images(Images images) {
-            return set(v -> v.images = Objects.requireNonNull(images, "images"));
+            return section(v -> v.images, v -> v.images = Objects.requireNonNull(images, "images"));
         }
 
         /** Changes the source of the container images. */
@@ -618,7 +640,7 @@ public final class Cluster implements JsonDocument {
 
         /** Sets the settings of the Kubernetes components. The default is {@link Kubeadm#defaults()}. */
         public Builder kubeadm(Kubeadm kubeadm) {
-            return set(v -> v.kubeadm = Objects.requireNonNull(kubeadm, "kubeadm"));
+            return section(v -> v.kubeadm, v -> v.kubeadm = Objects.requireNonNull(kubeadm, "kubeadm"));
         }
 
         /** Changes the settings of the Kubernetes components. */
@@ -628,7 +650,7 @@ public final class Cluster implements JsonDocument {
 
         /** Sets the CAs and the validity of certificates. The default is {@link Pki#generated()}. */
         public Builder pki(Pki pki) {
-            return set(v -> v.pki = Objects.requireNonNull(pki, "pki"));
+            return section(v -> v.pki, v -> v.pki = Objects.requireNonNull(pki, "pki"));
         }
 
         /** Changes the CAs or the validity of certificates. */
@@ -638,7 +660,7 @@ public final class Cluster implements JsonDocument {
 
         /** Sets what is done with the hosts' operating system. The default is {@link OperatingSystem#asFound()}. */
         public Builder system(OperatingSystem system) {
-            return set(v -> v.system = Objects.requireNonNull(system, "system"));
+            return section(v -> v.system, v -> v.system = Objects.requireNonNull(system, "system"));
         }
 
         /** Changes what is done with the hosts' operating system. */

@@ -157,7 +157,7 @@ public final class Kha implements AutoCloseable {
 
     /**
      * Like {@link #apply(Plan)}, and reports progress to a listener, on the calling thread. If the listener throws an exception, the apply
-     * goes on: kha logs the exception, and {@link Outcome.Applied} has it as a warning.
+     * goes on: kha logs the exception, and {@link Outcome.Applied} has it as a warning. An {@link Error} ends the apply, and is thrown.
      */
     public Outcome apply(Plan plan, Consumer<? super Event> listener) {
         return apply(plan, listener, Cancellation.create());

@@ -4,11 +4,13 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.util.Diagnostics;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Warns of settings that a program has lost: by dropping the result of a setter, or by replacing a list. Either can be meant, so neither is
+ * Warns of settings that a program has lost: by dropping the result of a setter, or by replacing a list or a section. Either can be meant, so neither is
  * refused. A plan warns, and not the cluster, because by then a program has usually built all clusters that share a setting.
  */
 final class LostSettings {
@@ -32,14 +34,48 @@ final class LostSettings {
                                 cluster.name(),
                                 "the result of " + call + " is in no cluster, so that setting may be lost",
                                 "use what the setter returns, because settings are immutable. If the result is meant for another cluster, make the call where that one is built"));
-        var replaced = Stream.concat(
-                        cluster.replacing.stream(), within(cluster.draft).flatMap(calls -> calls.replacing().stream()))
+        var replaced = within(cluster.draft)
+                .flatMap(calls -> calls.replacing().stream())
+                .map(call -> replacedList(cluster.name(), call));
+        var copies = cluster.droppedCopies.stream()
+                .sorted()
                 .map(call -> Diagnostic.warning(
                         cluster.name(),
-                        call + " has replaced the earlier entries of its list",
-                        "give all entries in one call. To replace them on purpose, set an empty list first"));
-        var warnings = Stream.concat(dropped, replaced).distinct().toList();
+                        "the result of " + call + " is dropped, so this plan lacks that change",
+                        "write cluster = cluster.with(..), because clusters are immutable"));
+        var warnings = Stream.of(copies, dropped, cluster.replacing.stream(), replaced)
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
         return warnings.isEmpty() ? plan : plan.plus(Diagnostics.all(ErrorCode.INVALID_DEFINITION, warnings));
+    }
+
+    static Diagnostic replacedList(String cluster, String call) {
+        return Diagnostic.warning(
+                cluster,
+                call + " has replaced the earlier entries of its list",
+                "give all entries in one call. To replace them on purpose, set an empty list first");
+    }
+
+    /** Whether a section was made apart from the one that it replaces, and lacks some of its values. A return to the defaults is deliberate. */
+    static boolean loses(Setting defaults, Setting before, Setting after) {
+        if (after.calls.continues(before.calls) || after.equals(defaults)) {
+            return false;
+        }
+        var unset = Setting.fields(defaults);
+        var had = Setting.fields(before);
+        var has = Setting.fields(after);
+        return IntStream.range(0, unset.size())
+                .filter(i -> !Objects.equals(had.get(i), has.get(i)))
+                .anyMatch(
+                        i -> Objects.equals(has.get(i), unset.get(i)) || SetterCalls.replaces(had.get(i), has.get(i)));
+    }
+
+    static Diagnostic replacedSection(String cluster, String call) {
+        return Diagnostic.warning(
+                cluster,
+                call + " has replaced the earlier settings of its section",
+                "pass a function, as in s -> s.first(..), which keeps them. To replace them on purpose, set the defaults first");
     }
 
     /** The calls of all settings within a value. */

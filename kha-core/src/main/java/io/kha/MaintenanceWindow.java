@@ -5,6 +5,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -67,6 +68,6 @@ public record MaintenanceWindow(LocalTime from, LocalTime until, ZoneId zone) {
 
     @Override
     public String toString() {
-        return from + "-" + until + " " + zone;
+        return from + "-" + until + " " + (zone.equals(ZoneOffset.UTC) ? "UTC" : zone);
     }
 }

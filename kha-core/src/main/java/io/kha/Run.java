@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.document.Estimate;
 import io.kha.internal.progress.Meter;
+import io.kha.internal.util.Shown;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -93,7 +94,8 @@ public final class Run {
     public String toString() {
         return switch (outcome.state()) {
             case SUCCESS -> outcome.resultNow().toString();
-            case FAILED, CANCELLED -> "ended with an exception";
+            case FAILED -> "ended with " + Shown.plain(outcome.exceptionNow().toString());
+            case CANCELLED -> "cancelled";
             case RUNNING ->
                 (int) (100 * progress()) + "%"
                         + timeLeft()

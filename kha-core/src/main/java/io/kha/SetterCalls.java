@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.DroppedResult;
 import io.kha.internal.util.Lists;
 import java.lang.StackWalker.StackFrame;
 import java.util.HashSet;
@@ -33,10 +34,9 @@ record SetterCalls(Map<String, Boolean> family, Set<String> own, List<String> re
                         if (type.isAssignableFrom(caller)) {
                             setter = caller.getSimpleName() + "." + frame.getMethodName();
                         } else if (caller != SetterCalls.class && caller.getClassLoader() != null) { // not the JDK's
-                            var file = frame.getFileName() == null ? caller.getName() : frame.getFileName();
                             return caller.getName().startsWith("io.kha.")
                                     ? Optional.empty()
-                                    : Optional.of(setter + " at " + file + ":" + frame.getLineNumber());
+                                    : Optional.of(setter + " at " + DroppedResult.place(frame));
                         }
                     }
                     return Optional.empty();
@@ -54,6 +54,12 @@ record SetterCalls(Map<String, Boolean> family, Set<String> own, List<String> re
         }
         return new SetterCalls(
                 family, all, replaces && !replacing.contains(call) ? Lists.with(replacing, call) : replacing);
+    }
+
+    /** Whether this value was made from that one. */
+    @SuppressWarnings("ReferenceEquality") // a family is one object
+    boolean continues(SetterCalls earlier) {
+        return family == earlier.family && own.containsAll(earlier.own);
     }
 
     /**

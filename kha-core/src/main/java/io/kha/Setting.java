@@ -8,8 +8,10 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -71,19 +73,39 @@ public abstract class Setting implements Cloneable {
     static <S extends Setting> S changed(String method, S before, UnaryOperator<S> change) {
         var originals = new IdentityHashMap<Setting, Setting>();
         originals.put(before, before);
-        var after = ScopedValue.where(ORIGINALS, originals)
-                .call(() -> Objects.requireNonNull(change.apply(before), method));
+        S after;
+        try {
+            after = ScopedValue.where(ORIGINALS, originals)
+                    .call(() -> Objects.requireNonNull(change.apply(before), method));
+        } finally {
+            // These calls are checked here. After an exception, plans of other clusters must not warn of them.
+            callsSince(before, originals.keySet())
+                    .forEach(call -> before.calls.family().put(call, true));
+        }
         Setting used = after;
         while (used != null) {
             used = originals.remove(used);
         }
         originals.remove(before);
         if (!originals.isEmpty()) {
-            throw new IllegalArgumentException("the function given to " + method
-                    + "(..) drops the result of a setter, so that setting would be lost. Settings are immutable:"
+            var dropped = callsSince(before, originals.keySet())
+                    .filter(call -> !after.calls.own().contains(call))
+                    .collect(Collectors.joining(", "));
+            throw new IllegalArgumentException("the function given to " + method + "(..) drops the result of a setter"
+                    + (dropped.isEmpty() ? "" : " (" + dropped + ")")
+                    + ", so that setting would be lost. Settings are immutable:"
                     + " chain the setters and return the last result, as in s -> s.first(..).second(..)");
         }
         return after;
+    }
+
+    /** The calls of a program that have made these copies of a setting. */
+    private static Stream<String> callsSince(Setting original, Set<Setting> copies) {
+        return copies.stream()
+                .flatMap(copy -> copy.calls.own().stream())
+                .filter(call -> !original.calls.own().contains(call))
+                .distinct()
+                .sorted();
     }
 
     /** Prepares a copy for comparison by filling in derived defaults. A field that is no part of the value is {@code transient}. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,13 @@ class MaintenanceWindowTest {
         assertEquals(
                 Optional.ofNullable(end),
                 MaintenanceWindow.parse(window, ZoneOffset.UTC).end(now));
+    }
+
+    @Test
+    void utcIsNamed() {
+        assertEquals(
+                "07:00-07:30 UTC",
+                MaintenanceWindow.parse("07:00-07:30", ZoneOffset.UTC).toString());
     }
 
     @ParameterizedTest

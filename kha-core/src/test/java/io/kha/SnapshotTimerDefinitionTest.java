@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.internal.render.SnapshotUnits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,5 +92,28 @@ class SnapshotTimerDefinitionTest {
     void threeMembersShareTheInterval(String every, int member, String times) {
         var unit = SnapshotUnits.timer(Duration.parse(every), member, 3);
         assertTrue(unit.contains("OnCalendar=*-*-* " + times + " UTC\n"), unit);
+    }
+
+    @Test
+    void aWrongWordNamesNone_andOnlyAMisspellingGetsTheEdit(@TempDir Path folder) throws IOException {
+        var yaml = """
+                name: t
+                kubernetes: 1.36.2
+                masters: [10.0.0.11]
+                network: {flannel: 10.244.0.0/16}
+                maintenance: {snapshots: %s}
+                """;
+        var file = Files.writeString(folder.resolve("cluster.yaml"), yaml.formatted("non"));
+        var error = assertThrows(InvalidClusterException.class, () -> Definition.read(file))
+                .diagnostics()
+                .getFirst();
+        assertEquals("\"non\" is neither the word none nor a mapping", error.what());
+        var _ = Definition.write(file, error.remedies().getFirst());
+        assertEquals(yaml.formatted("none"), Files.readString(file));
+
+        var other = assertThrows(InvalidClusterException.class, () -> Definition.parse(yaml.formatted("on")))
+                .diagnostics()
+                .getFirst();
+        assertTrue(other.remedy().startsWith("write none to turn this off, {} for the defaults"), other::remedy);
     }
 }

@@ -148,6 +148,16 @@ class BackupTest {
     }
 
     @Test
+    void aBackupWhoseKeyWasDroppedIsRefused_unlessItIsDeclaredUnencrypted() {
+        var _ = backedUp();
+        var backup = Backup.at(folder.resolve("dropped"));
+        var _ = backup.encrypted(Secret.of("right"));
+        fails("write backup = backup.encrypted(key)", () -> kha.backup(cluster, backup));
+        assertFalse(Files.exists(backup.file()));
+        assertTrue(kha.backup(cluster, backup.unencrypted()) > 0);
+    }
+
+    @Test
     void theKeysOfSecretsAreFoundThroughTheirVolume() {
         cluster = cluster.with(c -> c.kubeadm(k -> k.extraArgs(
                         Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", "/keys/encryption.yaml"))

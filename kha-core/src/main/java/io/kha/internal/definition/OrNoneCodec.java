@@ -1,6 +1,8 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.util.Spelling;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +18,18 @@ record OrNoneCodec<T>(Codec<T> codec) implements Codec<Optional<T>> {
         }
         if (Meant.declines(value)) {
             context.error(value, ValueNames.what(value) + " does not turn this off", Meant.write(value, example, NONE));
+            return Optional.empty();
+        }
+        if (value instanceof Value.Scalar && !value.isEmpty()) {
+            // Only a misspelling gets the edit: any other word, such as "on", may ask for the opposite.
+            var text = Meant.text(value);
+            context.error(
+                    value,
+                    ValueNames.what(value) + " is neither the word none nor a mapping",
+                    Spelling.distance(text.toLowerCase(Locale.ROOT), NONE) <= 1
+                            ? Meant.write(value, example, NONE)
+                            : "write none to turn this off, {} for the defaults, or a mapping with the keys "
+                                    + String.join(", ", sections().getFirst().names()));
             return Optional.empty();
         }
         return codec.read(value, example, context).map(Optional::of);

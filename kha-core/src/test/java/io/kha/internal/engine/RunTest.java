@@ -66,6 +66,18 @@ class RunTest {
     }
 
     @Test
+    void aListenersErrorEndsIt_andIsNamed() {
+        var run = kha.start(
+                kha.plan(bench.cluster),
+                _ -> {
+                    throw new AssertionError("boom");
+                },
+                Cancellation.create());
+        assertThrows(AssertionError.class, run::await);
+        assertEquals("ended with java.lang.AssertionError: boom", run.toString());
+    }
+
+    @Test
     void itsProgressReachesOneOnlyWithTheSuccess() {
         var run = started();
         assertEquals(Optional.empty(), run.await(Duration.ofMillis(10)));
