@@ -1,11 +1,14 @@
 package io.kha.transport;
 
+import io.kha.Gate;
+import io.kha.Host;
 import io.kha.internal.model.CommandText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +33,16 @@ public sealed interface Op {
             case Exec exec -> CommandText.of(exec.argv, exec.input instanceof Content.Text(var text) ? text : "");
             case Await wait -> "wait until " + wait.what;
             case Api request -> request.what;
-            case Internal other -> other.getClass().getName();
+            case LoadImages load -> "load " + String.join(", ", load.names);
+            case RunContainer(var spec) -> "docker run " + spec.name() + " " + spec.image();
+            case AwaitGate wait -> wait.inWords();
+            case AwaitCondition wait -> "wait until " + wait.what;
         };
     }
 
     /** Returns whether the operation changes anything. Waits do not. */
     default boolean changes() {
-        return !(this instanceof Await);
+        return !(this instanceof Await || this instanceof AwaitGate || this instanceof AwaitCondition);
     }
 
     /**
@@ -46,6 +52,7 @@ public sealed interface Op {
         return switch (this) {
             case Exec exec -> exec.input;
             case Api request -> request.body;
+            case LoadImages load -> load.archive;
             default -> null;
         };
     }
@@ -55,10 +62,14 @@ public sealed interface Op {
         return switch (this) {
             // 200 kB/s is slow enough for any link worth installing over.
             case WriteFile file -> Duration.ofSeconds(60 + file.content.size() / 200_000);
+            case LoadImages load -> Duration.ofSeconds(120 + load.archive.size() / 200_000);
+            case RunContainer _ -> Duration.ofMinutes(3);
             case Unit _ -> Duration.ofMinutes(2);
             case Install _ -> Duration.ofMinutes(15);
             case Exec exec -> exec.limit;
             case Await wait -> wait.deadline;
+            case AwaitCondition wait -> wait.deadline;
+            case AwaitGate wait -> wait.gate.timeout();
             default -> Duration.ofSeconds(60);
         };
     }
@@ -70,12 +81,6 @@ public sealed interface Op {
 
     /** A fact about an operation that only kha reads, such as the components that a command waits for. */
     interface Note {}
-
-    /**
-     * An operation that only kha's own steps use, such as loading images. A step or a transport passes it on unchanged. Do not implement
-     * this interface.
-     */
-    non-sealed interface Internal extends Op {}
 
     /**
      * Writes a file. The host never has half a file: the content is written next to its place, with mode and owner, and then renamed.
@@ -163,6 +168,16 @@ public sealed interface Op {
         }
     }
 
+    /** Loads images from an archive in Docker's format, which is streamed from this machine. */
+    record LoadImages(Engine engine, Content.Local archive, List<String> names) implements Op {
+        public LoadImages {
+            names = List.copyOf(names);
+        }
+    }
+
+    /** Runs a Docker container in the host's network. Replaces a container of the same name. */
+    record RunContainer(ContainerSpec spec) implements Op {}
+
     /**
      * Runs a program.
      *
@@ -170,7 +185,7 @@ public sealed interface Op {
      * @param input the program's standard input; null for none
      * @param run an id to run the program detached from the connection, as a temporary systemd unit; null to run it attached. Executing the
      *     same id again joins a program that is still running and does not start a second one. The host keeps the intent, output and
-     *     result, even after a reboot
+     *     result, even after a reboot; read them with {@link Read.Run}
      * @param limit the time after which the program is stopped
      * @param makes the answers that reads will have afterwards: a value, or {@link Unsettled} if only the execution will tell
      * @param joins whether the run was seen running. If the same command has ended meanwhile, its result is used, and the command does not
@@ -230,7 +245,7 @@ public sealed interface Op {
         }
 
         /**
-         * The digest of the command and its input, which a detached run leaves on the host. This is the SHA-256
+         * The digest of the command and its input, which a detached run leaves on the host ({@link RunState#intent()}). This is the SHA-256
          * of each argument followed by a zero byte, then of the input's own digest in hex if there is input.
          */
         public String intent() {
@@ -271,6 +286,22 @@ public sealed interface Op {
     }
 
     /**
+     * Waits until one of the definition's gates has passed for a node. kha runs the gate itself, so no transport gets this operation.
+     *
+     * @param gate the gate
+     * @param afterReturn whether the node has been drained and is back; false before the drain
+     * @param index the gate's position in its list, which tells equal gates apart
+     * @param node the node, if the step does not run there
+     */
+    record AwaitGate(Gate gate, boolean afterReturn, int index, Optional<Host> node) implements Op {
+        private String inWords() {
+            var name = node.map(Host::name).orElse("the node");
+            return "wait until " + gate + " has passed, "
+                    + (afterReturn ? "after " + name + "'s return" : "before the drain");
+        }
+    }
+
+    /**
      * A request that changes something in the Kubernetes API.
      *
      * @param what the request in words, for the plan: "apply DaemonSet kube-flannel/kube-flannel"
@@ -284,6 +315,48 @@ public sealed interface Op {
             implements Op {
         public Api {
             makes = Map.copyOf(makes);
+        }
+    }
+
+    /**
+     * Waits until objects in the Kubernetes API have a condition ({@code status.conditions}) that is {@code True}. Also waits for named
+     * objects that do not exist yet. Objects that are being deleted only count if they are named. kha reads the list again afterwards.
+     *
+     * @param what the condition in words, such as "4 nodes are Ready"
+     * @param path the path of the list: {@code /api/v1/nodes}; or a URL ({@code http://192.168.60.81:30080/}) that has to answer, whatever
+     *     the condition
+     * @param names the names of objects that must have the condition
+     * @param atLeast if not 0, the list must have at least this many objects, and all of them must have the condition
+     * @param condition the type of the condition: {@code Ready}; or one of kha's own, which begin with {@code io.kha/}
+     * @param deadline the time after which the wait fails; the failure contains the last state of each object without the condition
+     * @param interval the time between two requests
+     * @param excused the nodes that are out for repair. A wait for a rollout does not wait for pods that need one of them
+     */
+    record AwaitCondition(
+            String what,
+            String path,
+            List<String> names,
+            int atLeast,
+            String condition,
+            Duration deadline,
+            Duration interval,
+            List<String> excused)
+            implements Op {
+        public AwaitCondition {
+            names = List.copyOf(names);
+            excused = List.copyOf(excused);
+        }
+
+        /** Creates a wait that excuses no node. */
+        public AwaitCondition(
+                String what,
+                String path,
+                List<String> names,
+                int atLeast,
+                String condition,
+                Duration deadline,
+                Duration interval) {
+            this(what, path, names, atLeast, condition, deadline, interval, List.of());
         }
     }
 }

@@ -55,6 +55,15 @@ public sealed interface Read<A> {
     /** The value of a kernel setting, such as {@code net.ipv4.ip_forward}; empty if the kernel does not have the setting. */
     record Sysctl(String key) implements Read<String> {}
 
+    /** The names of the images that a container runtime holds. There is no answer if the runtime is installed but does not run. */
+    record Images(Engine engine) implements Read<ImageList> {}
+
+    /** The state of a Docker container. */
+    record Container(String name) implements Read<ContainerState> {}
+
+    /** The state of a command that was started detached (see {@link Op.Exec#run()}). */
+    record Run(String id) implements Read<RunState> {}
+
     /**
      * The answer of a command that changes nothing. The command runs without a shell and without input. Output after 256 KiB is cut off.
      *
@@ -103,9 +112,6 @@ public sealed interface Read<A> {
             return "Api[path=" + path + "]";
         }
     }
-
-    /** A read that only kha's own steps use. A step or a transport passes it on unchanged. Do not implement this interface. */
-    non-sealed interface Internal<A> extends Read<A> {}
 
     /** The body of a PATCH request, with its content type. */
     record Patch(String contentType, String body) {}

@@ -6,9 +6,9 @@ import io.kha.Diagnostic;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.kubernetes.ApiVerbs;
 import io.kha.internal.simulation.kubernetes.Vips;
-import io.kha.internal.step.InternalOp;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.Watch;
 import java.time.Duration;
@@ -58,7 +58,7 @@ class BringUpTest {
         var answers = api.execute(Batch.reading(List.of(nodes, lease, vip)), Watch.NONE)
                 .answers();
         var names = lab.cluster.hosts().stream().map(h -> h.name()).toList();
-        var ready = new InternalOp.AwaitCondition("", nodes.path(), names, 0, "Ready", Duration.ZERO, Duration.ZERO);
+        var ready = new Op.AwaitCondition("", nodes.path(), names, 0, "Ready", Duration.ZERO, Duration.ZERO);
         assertEquals(List.of(), ApiVerbs.lacking(Json.read(body(answers.get(nodes))), ready));
         assertEquals(
                 "ip-10-0-0-1_kube-scheduler",

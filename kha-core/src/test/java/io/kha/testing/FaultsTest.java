@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.internal.simulation.faults.Faults;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.step.RunState;
 import io.kha.transport.Batch;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import io.kha.transport.Watch;

@@ -1,6 +1,5 @@
 package io.kha.testing;
 
-import io.kha.internal.step.InternalOp;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,10 +74,10 @@ record Foretold(String place, Map<String, Object> facts, boolean later) {
             var what = "apt install " + String.join(" ", names) + (i.hold() ? " (held)" : "")
                     + (i.source().isEmpty() ? "" : ", after apt update of " + i.source());
             facts.putAll(Map.of("kind", "packages", "what", what));
-        } else if (op instanceof InternalOp.LoadImages l) {
+        } else if (op instanceof Op.LoadImages l) {
             facts.putAll(Map.of(
                     "kind", "images", "engine", l.engine().name(), "what", "load " + String.join(", ", l.names())));
-        } else if (op instanceof InternalOp.RunContainer c) {
+        } else if (op instanceof Op.RunContainer c) {
             facts.putAll(Map.of(
                     "kind",
                     "container",
@@ -96,7 +95,7 @@ record Foretold(String place, Map<String, Object> facts, boolean later) {
             facts.putAll(Map.of("kind", "await", "condition", words(a.condition())));
         } else if (op instanceof Op.Api a) {
             facts.putAll(Map.of("kind", "api", "method", a.method(), "path", a.path(), "contentType", a.contentType()));
-        } else if (op instanceof InternalOp.AwaitCondition a) {
+        } else if (op instanceof Op.AwaitCondition a) {
             facts.putAll(Map.of(
                     "kind",
                     "condition",

@@ -3,10 +3,7 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.Secret;
-import io.kha.internal.step.ContainerSpec;
-import io.kha.internal.step.InternalOp;
-import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.RunState;
+import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.Engine;
@@ -15,6 +12,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Op.Unit.Action;
 import io.kha.transport.PackageState;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,7 +146,7 @@ class HostOperationsTest {
                 new Op.LoadModule("br_netfilter"),
                 new Op.Sysctl("net.ipv4.ip_forward", "1"),
                 new Op.Sysctl("vm.swappiness", "1"),
-                new InternalOp.RunContainer(
+                new Op.RunContainer(
                         new ContainerSpec("web", "nginx:1", List.of(), Map.of(), Map.of("io.kha.config", "d"))),
                 write("/etc/sysctl.d/k.conf", "net.ipv4.ip_forward = 1\n"),
                 write("/run/x", "")));
@@ -160,10 +158,10 @@ class HostOperationsTest {
         assertEquals("60", sim.read(new Read.Sysctl("vm.swappiness")));
         assertEquals("", sim.read(new Read.Sysctl("net.bridge.bridge-nf-call-iptables")));
         assertFalse(sim.read(Read.file("/run/x")).exists());
-        assertTrue(sim.read(new InternalRead.Container("web")).running());
+        assertTrue(sim.read(new Read.Container("web")).running());
         assertEquals(
                 Map.of("io.kha.config", "d"),
-                sim.read(new InternalRead.Container("web")).labels());
+                sim.read(new Read.Container("web")).labels());
     }
 
     @Test
@@ -182,15 +180,15 @@ class HostOperationsTest {
     void loadsImagesFromTheVeryFile(@TempDir Path folder) throws Exception {
         var file = Files.writeString(folder.resolve("a.tar"), "tar");
         var archive = new Content.Local(file, 3, Digests.sha256("tar".getBytes(StandardCharsets.UTF_8)));
-        var load = new InternalOp.LoadImages(Engine.CONTAINERD, archive, List.of("registry.k8s.io/pause:3.10"));
+        var load = new Op.LoadImages(Engine.CONTAINERD, archive, List.of("registry.k8s.io/pause:3.10"));
         assertEquals(1, sim.run(load).exit(), "no runtime");
-        assertFalse(sim.read(new InternalRead.Images(Engine.CONTAINERD)).answers());
+        assertFalse(sim.read(new Read.Images(Engine.CONTAINERD)).answers());
         sim.host.install("containerd", "*");
         sim.host.stop("containerd.service");
-        assertNull(sim.read(new InternalRead.Images(Engine.CONTAINERD)), "nobody can tell");
+        assertNull(sim.read(new Read.Images(Engine.CONTAINERD)), "nobody can tell");
         sim.host.start("containerd.service");
         assertTrue(sim.run(load).ok());
-        assertTrue(sim.read(new InternalRead.Images(Engine.CONTAINERD)).names().contains("registry.k8s.io/pause:3.10"));
+        assertTrue(sim.read(new Read.Images(Engine.CONTAINERD)).names().contains("registry.k8s.io/pause:3.10"));
         Files.writeString(file, "tor");
         assertEquals(1, sim.run(load).exit());
     }
@@ -198,9 +196,9 @@ class HostOperationsTest {
     @Test
     void keepsWhatBecameOfADetachedRun() throws Exception {
         sim.fleet.program("work", (_, _, _) -> new io.kha.transport.CommandAnswer(3, "out", "err"));
-        assertEquals(RunState.ABSENT, sim.read(new InternalRead.Run("r")));
+        assertEquals(RunState.ABSENT, sim.read(new Read.Run("r")));
         assertEquals(3, sim.run(exec("r", "work")).exit());
-        var run = sim.read(new InternalRead.Run("r"));
+        var run = sim.read(new Read.Run("r"));
         assertEquals(RunState.Status.DONE, run.status());
         assertEquals("outerr", run.tail());
         assertEquals(3, run.exit());

@@ -116,8 +116,8 @@ final class Invariants implements Observer {
 
     private void began(SimulatedHost host) {
         for (var other : fleet.hosts()) {
-            var runs = HostParts.of(other).runs.state("kubeadm-init").status()
-                    == io.kha.internal.step.RunState.Status.RUNNING;
+            var runs =
+                    HostParts.of(other).runs.state("kubeadm-init").status() == io.kha.transport.RunState.Status.RUNNING;
             if (other != host && (runs || founders.contains(other.name()))) {
                 broken("init: kubeadm init on " + host + " while it runs on " + other);
             }

@@ -17,7 +17,6 @@ import io.kha.fixtures.Hooks;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.kubernetes.ApiVerbs;
 import io.kha.internal.simulation.kubernetes.LoadedCertificates;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Source;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -29,6 +28,7 @@ import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Connection;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.Transport;
 import java.security.KeyPair;
@@ -262,8 +262,8 @@ final class Lab {
                     .toList();
         }
 
-        private static InternalOp.AwaitCondition await(Fleet fleet) {
-            return new InternalOp.AwaitCondition(
+        private static Op.AwaitCondition await(Fleet fleet) {
+            return new Op.AwaitCondition(
                     "nodes are Ready", NODES, names(fleet), 0, "Ready", Duration.ofMinutes(1), Duration.ofSeconds(2));
         }
     }

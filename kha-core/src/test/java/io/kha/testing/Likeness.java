@@ -1,15 +1,14 @@
 package io.kha.testing;
 
-import io.kha.internal.step.ImageList;
-import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.RunState;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
+import io.kha.transport.ImageList;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.PackageState;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,12 +106,12 @@ final class Likeness {
             var is = (PackageState) recorded;
             var would = (PackageState) simulated;
             return is.installed() == would.installed() && is.held() == would.held() ? "" : both(is, would);
-        } else if (read instanceof InternalRead.Images) {
+        } else if (read instanceof Read.Images) {
             var is = (ImageList) recorded;
             var names = new TreeSet<>(is.names());
             names.removeIf(name -> name.startsWith("sha256:"));
             return new ImageList(is.answers(), names).equals(simulated) ? "" : both(recorded, simulated);
-        } else if (read instanceof InternalRead.Run) {
+        } else if (read instanceof Read.Run) {
             return run((RunState) recorded, (RunState) simulated);
         }
         return recorded.equals(simulated) ? "" : both(recorded, simulated);

@@ -2,10 +2,9 @@ package io.kha.testing;
 
 import io.kha.Host;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.step.ImageList;
-import io.kha.internal.step.InternalRead;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
+import io.kha.transport.ImageList;
 import io.kha.transport.PackageState;
 import io.kha.transport.Read;
 import io.kha.transport.UnitState;
@@ -64,7 +63,7 @@ final class RealHosts {
                 file(host, f.path(), (FileState) value);
             } else if (read instanceof Read.Package p && ((PackageState) value).installed()) {
                 host.install(p.name(), "*");
-            } else if (read instanceof InternalRead.Images i) {
+            } else if (read instanceof Read.Images i) {
                 ((ImageList) value).names().forEach(name -> host.addImage(i.engine(), name));
             } else if (read instanceof Read.Sysctl s) {
                 setting(host, s.key(), value.toString());

@@ -1,8 +1,6 @@
 package io.kha.testing;
 
 import io.kha.Secret;
-import io.kha.internal.step.InternalOp;
-import io.kha.internal.step.InternalRead;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.Op;
@@ -72,8 +70,7 @@ final class RecordedValues {
     }
 
     private static Class<?> kind(Class<?> family, JsonNode json) {
-        return Stream.of(family, family == Op.class ? InternalOp.class : InternalRead.class)
-                .flatMap(it -> Stream.of(it.getDeclaredClasses()))
+        return Stream.of(family.getDeclaredClasses())
                 .filter(c -> c.getSimpleName().equals(json.path("kind").asString()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no " + family.getSimpleName() + ": " + json));

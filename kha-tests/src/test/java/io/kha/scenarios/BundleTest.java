@@ -27,7 +27,6 @@ import io.kha.Manifests;
 import io.kha.Secret;
 import io.kha.fixtures.Needs;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.step.InternalOp;
 import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.PlainServer;
 import io.kha.testing.Fault;
@@ -216,7 +215,7 @@ class BundleTest {
             }
             assertFalse(fleet.host("w").hasImage(Engine.CONTAINERD, image("k8s/kube-apiserver:v1.33.90")));
             var loaded = sent.stream()
-                    .filter(InternalOp.LoadImages.class::isInstance)
+                    .filter(Op.LoadImages.class::isInstance)
                     .map(Op::content)
                     .toList()
                     .toString();

@@ -19,7 +19,6 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.fixtures.Sample;
-import io.kha.internal.step.InternalOp;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.Program;
@@ -160,7 +159,7 @@ class NetworkOutageTest {
         var worker = link.fleet.host("w1");
         link.fleet.failAlways(
                 point -> {
-                    if (point.is(InternalOp.AwaitCondition.class) && link.back.equals(Instant.MIN)) {
+                    if (point.is(Op.AwaitCondition.class) && link.back.equals(Instant.MIN)) {
                         link.back = link.clock().instant();
                         link.fleet.crash(worker);
                     } else if (!worker.reachable() && link.clock().instant().isAfter(link.back.plusSeconds(60))) {

@@ -18,7 +18,6 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.recipe.workloads.OwnConditions;
-import io.kha.internal.step.InternalOp;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
 import io.kha.k8s.LoopbackHost;
@@ -384,7 +383,7 @@ class RotatedObjectsTest {
 
                 @Override
                 public String needless() {
-                    var wait = (InternalOp.AwaitCondition) batch.ops().get(current);
+                    var wait = (Op.AwaitCondition) batch.ops().get(current);
                     OwnConditions.lacking(wait, text(wait.path())).orElseThrow().stream()
                             .limit(1)
                             .forEach(unmet -> {

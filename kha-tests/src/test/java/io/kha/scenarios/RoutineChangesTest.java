@@ -23,9 +23,9 @@ import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.Deferred;
-import io.kha.internal.step.InternalOp;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Op;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -346,7 +346,7 @@ class RoutineChangesTest {
         // During the wait, the pods turn out to need that node.
         var labelled = new AtomicBoolean();
         fleet.failAlways(
-                point -> point.op() instanceof InternalOp.AwaitCondition && !labelled.getAndSet(true) && !labelW1(),
+                point -> point.op() instanceof Op.AwaitCondition && !labelled.getAndSet(true) && !labelW1(),
                 Fault.exit(1, "w1 has no Node"));
         applied(broken);
         assertTrue(labelled.get());

@@ -2,7 +2,6 @@ package io.kha.internal.engine;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.TextDigest;
 import io.kha.transport.Content;
@@ -59,7 +58,7 @@ public final class DiffText {
                         lines.addAll(shown.computeIfAbsent(edit, DiffText::masked));
                     }
                 }
-                case InternalOp.LoadImages l -> lines.add(op.describe() + note(l.archive()));
+                case Op.LoadImages l -> lines.add(op.describe() + note(l.archive()));
                 case Op.Api a when !a.body().equals(Content.of("")) -> lines.add(op.describe() + note(a.body()));
                 default -> lines.add(op.describe());
             }

@@ -12,14 +12,13 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Advice;
 import io.kha.internal.step.CommandNote;
 import io.kha.internal.step.ErrorCodes;
-import io.kha.internal.step.InternalOp;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.KnownFailure;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
+import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,7 +53,7 @@ public final class FailureRemedies {
         return switch (u.why()) {
             case TOO_LARGE -> "make the file smaller";
             case UNANSWERED ->
-                u.read() instanceof InternalRead.Container
+                u.read() instanceof Read.Container
                         ? "make sure that Docker on " + u.host() + " runs, and that kha's user may use it"
                         : "find out on " + u.host() + " why kha's user cannot read this";
             default -> reach(u.host()).text(Wording.COMMAND);
@@ -175,12 +174,11 @@ public final class FailureRemedies {
             return known.orElseGet(() -> logged(cause.text()));
         }
         return switch (op) {
-            case InternalOp.AwaitCondition wait
+            case Op.AwaitCondition wait
             when wait.condition().equals(ReadyWorkloads.CONDITION) -> Remedy.MAKE_ROOM.as(ReadyWorkloads.REMEDY);
-            case InternalOp.AwaitCondition wait
+            case Op.AwaitCondition wait
             when wait.condition().equals(InitializedNodes.CONDITION) -> InitializedNodes.REMEDY;
-            case InternalOp.AwaitCondition _ ->
-                Remedies.manual("check the objects named above with `kubectl describe`");
+            case Op.AwaitCondition _ -> Remedies.manual("check the objects named above with `kubectl describe`");
             case Op.Await _ -> Remedies.manual("read the last answer above and check the service that gave it");
             case Op.Unit u ->
                 Remedies.of(

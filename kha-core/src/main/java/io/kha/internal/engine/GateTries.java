@@ -11,7 +11,6 @@ import io.kha.internal.model.GateJob;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.GateCall;
-import io.kha.internal.step.InternalOp;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
 import io.kha.transport.CommandAnswer;
@@ -51,7 +50,7 @@ record GateTries(
     private static final String COMMAND =
             "export HOME=~root \"${@:3}\"; exec timeout -k 2 \"$2\" bash -c -- \"$1\" 2>&1";
 
-    void start(Graph.Node node, InternalOp.AwaitGate wait, Runnable passed) {
+    void start(Graph.Node node, Op.AwaitGate wait, Runnable passed) {
         listener.accept(new Event.Began(node.host().name(), node.step().id(), wait.describe()));
         new Series(node, wait, passed).attempt();
     }
@@ -75,7 +74,7 @@ record GateTries(
 
     private final class Series {
         private final Graph.Node node;
-        private final InternalOp.AwaitGate wait;
+        private final Op.AwaitGate wait;
         private final Runnable passed;
         private final Host subject;
         private final Optional<JobTries> job;
@@ -84,7 +83,7 @@ record GateTries(
         private Duration slept = Duration.ZERO;
         private OpResult last = new OpResult(PENDING, "", "");
 
-        Series(Graph.Node node, InternalOp.AwaitGate wait, Runnable passed) {
+        Series(Graph.Node node, Op.AwaitGate wait, Runnable passed) {
             this.node = node;
             this.wait = wait;
             this.passed = passed;

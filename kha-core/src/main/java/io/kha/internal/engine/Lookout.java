@@ -3,7 +3,6 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Relapses;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -148,7 +147,7 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
 
         private HostLogs logs(Host of) {
             return logs.computeIfAbsent(of, h -> {
-                var relapses = new Relapses(h.name(), op() instanceof InternalOp.AwaitCondition);
+                var relapses = new Relapses(h.name(), op() instanceof Op.AwaitCondition);
                 return new HostLogs(h, connections, clock, began, relapses);
             });
         }
@@ -157,7 +156,7 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
         private Map<Host, List<String>> places() {
             var suspects = job.suspects(op(), cluster);
             var places = new LinkedHashMap<Host, List<String>>();
-            if (!(op() instanceof InternalOp.AwaitCondition)) {
+            if (!(op() instanceof Op.AwaitCondition)) {
                 var programs = new LinkedHashSet<>(suspects.programs());
                 if (op() instanceof Op.Await) {
                     programs.addAll(batch.startedBefore());

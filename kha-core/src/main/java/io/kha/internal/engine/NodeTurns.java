@@ -3,7 +3,6 @@ package io.kha.internal.engine;
 import io.kha.Host;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.GateCall;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.transport.Op;
 import java.util.ArrayList;
@@ -80,7 +79,7 @@ final class NodeTurns {
         var hosts = waiting.computeIfAbsent(turn, _ -> new HashSet<>());
         hosts.add(host);
         if (!runs) {
-            tries.start(turn.node(), (InternalOp.AwaitGate) turn.op(), () -> {
+            tries.start(turn.node(), (Op.AwaitGate) turn.op(), () -> {
                 passed.computeIfAbsent(turn.node(), _ -> new HashSet<>()).add(turn.op());
                 inherited.remove(turn);
                 waiting.remove(turn);

@@ -5,18 +5,16 @@ import io.kha.Host;
 import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.step.CommandNote;
-import io.kha.internal.step.ContainerState;
-import io.kha.internal.step.ImageList;
-import io.kha.internal.step.InternalOp;
-import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.RunState;
 import io.kha.internal.util.Lists;
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.ContainerState;
 import io.kha.transport.Content;
 import io.kha.transport.FileState;
+import io.kha.transport.ImageList;
 import io.kha.transport.Op;
 import io.kha.transport.PackageState;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import io.kha.transport.UnitState;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -100,16 +98,16 @@ final class Overlay {
                         new FileState(FileState.Kind.DIRECTORY, "0755", "root:root", 0, "", null, null));
             case Op.Install(var versions, var hold, var _) ->
                 versions.forEach((name, version) -> map.put(new Read.Package(name), new PackageState(version, hold)));
-            case InternalOp.LoadImages l -> {
-                var read = new InternalRead.Images(l.engine());
+            case Op.LoadImages l -> {
+                var read = new Read.Images(l.engine());
                 var names = new HashSet<>(l.names());
                 if (current(host, map, read) instanceof ImageList before) {
                     names.addAll(before.names());
                 }
                 map.put(read, new ImageList(true, names));
             }
-            case InternalOp.RunContainer(var spec) ->
-                map.put(new InternalRead.Container(spec.name()), new ContainerState(true, true, spec.labels()));
+            case Op.RunContainer(var spec) ->
+                map.put(new Read.Container(spec.name()), new ContainerState(true, true, spec.labels()));
             case Op.Exec e -> {
                 CommandNote.of(e, CommandNote.Wipe.class).ifPresent(wipe -> {
                     map.putAll(wipe.answers(Lists.concat(facts.asked(host), map.keySet())));
@@ -123,7 +121,7 @@ final class Overlay {
                     }
                 });
                 if (e.run() != null) {
-                    map.put(new InternalRead.Run(e.run()), new RunState(RunState.Status.DONE, "", 0, ""));
+                    map.put(new Read.Run(e.run()), new RunState(RunState.Status.DONE, "", 0, ""));
                 }
             }
             case Op.Await a -> {
@@ -131,10 +129,9 @@ final class Overlay {
                 map.put(Read.command(condition), new CommandAnswer(0, "", ""));
                 map.put(Read.passing(condition), new CommandAnswer(0, "", ""));
             }
-            case InternalOp.AwaitGate _ -> {}
-            case InternalOp.AwaitCondition a -> map.put(new Read.Api(a.path()), Op.Unsettled.UNSETTLED);
+            case Op.AwaitGate _ -> {}
+            case Op.AwaitCondition a -> map.put(new Read.Api(a.path()), Op.Unsettled.UNSETTLED);
             case Op.Api a -> map.putAll(a.makes());
-            case Op.Internal other -> throw InternalOp.unknown(other);
         }
     }
 
@@ -181,13 +178,13 @@ final class Overlay {
         if (next.isActive() && !was.isActive()) {
             // A runtime that was off could not list its images, and this may be its unit.
             facts.asked(host).stream()
-                    .filter(asked -> asked instanceof InternalRead.Images && facts.find(host, asked) == null)
+                    .filter(asked -> asked instanceof Read.Images && facts.find(host, asked) == null)
                     .forEach(asked -> map.putIfAbsent(asked, Op.Unsettled.UNSETTLED));
         }
         if (u.name().equals(Runtimes.unit(ContainerRuntime.docker())) && next.isActive() && !was.isActive()) {
             // A Docker that is off tells nothing. kha starts it only where it has made no container.
             facts.asked(host).stream()
-                    .filter(asked -> asked instanceof InternalRead.Container && facts.find(host, asked) == null)
+                    .filter(asked -> asked instanceof Read.Container && facts.find(host, asked) == null)
                     .forEach(asked -> map.putIfAbsent(asked, ContainerState.ABSENT));
         }
     }

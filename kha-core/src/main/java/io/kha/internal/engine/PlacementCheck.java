@@ -3,7 +3,6 @@ package io.kha.internal.engine;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.model.ReadName;
-import io.kha.internal.step.InternalOp;
 import io.kha.step.Fleet;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -21,9 +20,8 @@ final class PlacementCheck {
         boolean api = node.host().equals(Fleet.API);
         return ops.stream()
                 // The engine runs a gate for the node that it names.
-                .filter(op ->
-                        !(op instanceof InternalOp.AwaitGate wait && wait.node().isPresent()))
-                .filter(op -> api != (op instanceof Op.Api || op instanceof InternalOp.AwaitCondition))
+                .filter(op -> !(op instanceof Op.AwaitGate wait && wait.node().isPresent()))
+                .filter(op -> api != (op instanceof Op.Api || op instanceof Op.AwaitCondition))
                 .findFirst()
                 .map(op -> Diagnostic.error(
                         node.step().id() + " on " + node.host(),

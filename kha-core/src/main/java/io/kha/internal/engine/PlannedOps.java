@@ -3,7 +3,6 @@ package io.kha.internal.engine;
 import io.kha.PlannedOp;
 import io.kha.internal.shell.Words;
 import io.kha.internal.step.GateCall;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Rewrite;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Content;
@@ -27,9 +26,9 @@ final class PlannedOps {
             case Op.Sysctl(var key, var value) -> shown("sysctl", op, Map.of("key", key, "value", value));
             case Op.LoadModule(var name) -> shown("module", op, Map.of("module", name));
             case Op.Install _ -> shown("packages", op, Map.of());
-            case InternalOp.LoadImages load ->
+            case Op.LoadImages load ->
                 shown("images", op, Map.of("engine", load.engine().name()));
-            case InternalOp.RunContainer(var spec) ->
+            case Op.RunContainer(var spec) ->
                 shown(
                         "container",
                         op,
@@ -43,10 +42,10 @@ final class PlannedOps {
                 yield shown("run", op, with);
             }
             case Op.Await a -> shown("await", op, Map.of("condition", Words.quote(a.condition())));
-            case InternalOp.AwaitGate a -> shown("await", op, Map.of("condition", Words.quote(words(a))));
+            case Op.AwaitGate a -> shown("await", op, Map.of("condition", Words.quote(words(a))));
             case Op.Api a ->
                 shown("api", op, Map.of("method", a.method(), "path", a.path(), "contentType", a.contentType()));
-            case InternalOp.AwaitCondition a ->
+            case Op.AwaitCondition a ->
                 shown(
                         "condition",
                         op,
@@ -59,18 +58,17 @@ final class PlannedOps {
                                 String.valueOf(a.atLeast()),
                                 "condition",
                                 a.condition()));
-            case Op.Internal other -> throw InternalOp.unknown(other);
         };
     }
 
     /** A gate as saved plans have it: {@code kha-gate SETTING INDEX DIGEST [NODE]}. The digest binds the plan to the gate's text. */
-    private static List<String> words(InternalOp.AwaitGate wait) {
+    private static List<String> words(Op.AwaitGate wait) {
         var words = List.of("kha-gate", GateCall.setting(wait), String.valueOf(wait.index()), GateCall.digest(wait));
         return wait.node().map(node -> Lists.with(words, node.name())).orElse(words);
     }
 
     /** Saved plans list the excused nodes among the names. */
-    private static List<String> names(InternalOp.AwaitCondition wait) {
+    private static List<String> names(Op.AwaitCondition wait) {
         var excused = wait.excused().stream().map(node -> "outForRepair=" + node);
         return Lists.concat(wait.names(), excused.toList());
     }

@@ -6,9 +6,9 @@ import io.kha.Event;
 import io.kha.Host;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Reboot;
 import io.kha.step.Fleet;
+import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.TransportException;
 import java.time.Duration;
@@ -110,7 +110,7 @@ final class Recovery {
         };
         batch.stoppedBy
                 .or(connections::broken)
-                .filter(_ -> op instanceof InternalOp.AwaitCondition && failure.none())
+                .filter(_ -> op instanceof Op.AwaitCondition && failure.none())
                 .ifPresentOrElse(lost -> reconnect(lost, batch, broken(lost), _ -> fail.run()), fail);
     }
 

@@ -8,7 +8,6 @@ import io.kha.Plan;
 import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.GateCall;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.StepSeries;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -316,7 +315,7 @@ final class Runner {
             var result = i < reply.results().size()
                     ? reply.results().get(i)
                     : new OpResult(-1, "", "the operation did not start");
-            if (!result.ok() && cancellation.isCancelled() && batch.ops.get(i) instanceof InternalOp.AwaitCondition) {
+            if (!result.ok() && cancellation.isCancelled() && batch.ops.get(i) instanceof Op.AwaitCondition) {
                 batch.endBefore(i); // it is not waited for any longer
                 break;
             }

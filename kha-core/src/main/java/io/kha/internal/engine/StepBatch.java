@@ -4,7 +4,6 @@ import io.kha.Event;
 import io.kha.Host;
 import io.kha.internal.handover.Handover;
 import io.kha.internal.handover.Share;
-import io.kha.internal.step.InternalOp;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Batch;
 import io.kha.transport.Op;
@@ -65,7 +64,7 @@ final class StepBatch {
         for (int i = from; i < to; i++) {
             if (ops.get(i) instanceof Op.Unit unit && unit.action().name().contains("START")) {
                 names.add(unit.name());
-            } else if (ops.get(i) instanceof InternalOp.RunContainer container) {
+            } else if (ops.get(i) instanceof Op.RunContainer container) {
                 names.add(container.spec().name());
             }
         }

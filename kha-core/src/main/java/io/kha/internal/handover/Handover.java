@@ -7,7 +7,6 @@ import io.kha.internal.handover.Receiver.Answer;
 import io.kha.internal.handover.Receiver.Keys;
 import io.kha.internal.handover.Receiver.Room;
 import io.kha.internal.handover.Receiver.State;
-import io.kha.internal.step.InternalOp;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.io.IOException;
@@ -148,7 +147,7 @@ public final class Handover {
     }
 
     boolean covers(Op op) {
-        return (op instanceof InternalOp.LoadImages
+        return (op instanceof Op.LoadImages
                         || (op instanceof Op.WriteFile write && write.mode().equals(PROGRAM)))
                 && op.content() instanceof Content.Local local
                 && files.containsKey(local.sha256());

@@ -3,8 +3,8 @@ package io.kha.internal.model;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.objects.Unmet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.Lists;
+import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +22,8 @@ public final class NetworkWorkloads {
     private NetworkWorkloads() {}
 
     /** The wait for one workload. */
-    public static InternalOp.AwaitCondition await(String kind, String namespace, String name, Duration limit) {
-        return new InternalOp.AwaitCondition(
+    public static Op.AwaitCondition await(String kind, String namespace, String name, Duration limit) {
+        return new Op.AwaitCondition(
                 "the " + kind + " " + name + " has its pods",
                 list(kind, namespace) + "?fieldSelector=metadata.name%3D" + name,
                 List.of(kind, namespace, name, "", "", ""),
@@ -38,8 +38,8 @@ public final class NetworkWorkloads {
      *
      * @param wanted the API's host and port, and Calico's version; each is empty if any will do
      */
-    public static InternalOp.AwaitCondition ofCalico(String kind, List<String> wanted, Duration limit) {
-        return new InternalOp.AwaitCondition(
+    public static Op.AwaitCondition ofCalico(String kind, List<String> wanted, Duration limit) {
+        return new Op.AwaitCondition(
                 "the " + kind + "s of Calico's operator have their pods",
                 list(kind, "calico-system"),
                 Lists.concat(List.of(kind, "calico-system", kind.equals("DaemonSet") ? "calico-node" : ""), wanted),
@@ -50,8 +50,8 @@ public final class NetworkWorkloads {
     }
 
     /** The same wait, in which a DaemonSet may lack its pods on so many nodes. */
-    public static InternalOp.AwaitCondition sparing(InternalOp.AwaitCondition wait, long nodes) {
-        return new InternalOp.AwaitCondition(
+    public static Op.AwaitCondition sparing(Op.AwaitCondition wait, long nodes) {
+        return new Op.AwaitCondition(
                 wait.what(),
                 wait.path(),
                 Lists.with(wait.names(), "" + nodes),
@@ -66,7 +66,7 @@ public final class NetworkWorkloads {
     }
 
     /** The workloads that do not exist yet, or lack pods. */
-    public static List<Unmet> lacking(InternalOp.AwaitCondition wait, Stream<JsonNode> workloads) {
+    public static List<Unmet> lacking(Op.AwaitCondition wait, Stream<JsonNode> workloads) {
         var names = wait.names();
 
         var all = workloads
@@ -93,7 +93,7 @@ public final class NetworkWorkloads {
     }
 
     /** Whether the workload that a wait names is among these. */
-    public static boolean exists(InternalOp.AwaitCondition wait, Stream<JsonNode> workloads) {
+    public static boolean exists(Op.AwaitCondition wait, Stream<JsonNode> workloads) {
         var name = wait.names().get(2);
         return name.isEmpty() || workloads.map(NetworkWorkloads::name).anyMatch(name::equals);
     }

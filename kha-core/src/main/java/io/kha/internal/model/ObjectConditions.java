@@ -7,10 +7,10 @@ import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.objects.Unmet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
+import io.kha.transport.Op;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,13 +43,13 @@ public final class ObjectConditions {
     }
 
     /** The objects that lack the condition; empty for other conditions. Shows no content: the list may have Secrets. */
-    public static Optional<List<Unmet>> lacking(InternalOp.AwaitCondition wait, String answer) {
+    public static Optional<List<Unmet>> lacking(Op.AwaitCondition wait, String answer) {
         return lacking(wait, answer, (_, _) -> false);
     }
 
     /** The same without the rollouts of excused workloads, which are tested with their kind. */
     public static Optional<List<Unmet>> lacking(
-            InternalOp.AwaitCondition wait, String answer, BiPredicate<String, JsonNode> excused) {
+            Op.AwaitCondition wait, String answer, BiPredicate<String, JsonNode> excused) {
         var condition = wait.condition();
         if (condition.equals(SERVED)) {
             var served = findTexts(JsonTrees.orMissing(answer), "kind");

@@ -1,6 +1,5 @@
 package io.kha.internal.model;
 
-import io.kha.internal.step.InternalRead;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
@@ -17,13 +16,11 @@ public final class ReadName {
             case Read.Unit(var name) -> "the unit " + name;
             case Read.Package(var name) -> "the package " + name;
             case Read.Sysctl(var key) -> "the kernel setting " + key;
-            case InternalRead.Images(var engine) ->
-                "the images of " + engine.name().toLowerCase(Locale.ROOT);
-            case InternalRead.Container(var name) -> "the container " + name;
-            case InternalRead.Run(var id) -> "the run " + id;
+            case Read.Images(var engine) -> "the images of " + engine.name().toLowerCase(Locale.ROOT);
+            case Read.Container(var name) -> "the container " + name;
+            case Read.Run(var id) -> "the run " + id;
             case Read.Command command -> "the output of `" + String.join(" ", words(command.argv())) + "`";
             case Read.Api api -> api.path();
-            case Read.Internal<?> other -> throw InternalRead.unknown(other);
         };
     }
 

@@ -3,8 +3,8 @@ package io.kha.internal.model;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.objects.Unmet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.Lists;
+import io.kha.transport.Op;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,14 +37,13 @@ public final class ReadyDaemons {
     }
 
     /** Only for DaemonSets that lack a ready pod, so that the pods of a healthy cluster are not listed. */
-    public static List<InternalOp.AwaitCondition> waits(
-            List<JsonNode> sets, Map<String, String> notesByNode, Duration limit) {
+    public static List<Op.AwaitCondition> waits(List<JsonNode> sets, Map<String, String> notesByNode, Duration limit) {
         return sets.stream()
                 .filter(set -> set.at("/status/numberReady").asInt(0)
                         < set.at("/status/desiredNumberScheduled").asInt(0))
                 .map(set -> {
                     var name = ObjectConditions.name(set).replace("/", KIND);
-                    return new InternalOp.AwaitCondition(
+                    return new Op.AwaitCondition(
                             "the DaemonSet " + ObjectConditions.name(set) + " is ready where it was before",
                             "/api/v1/namespaces/" + asText(set.at("/metadata/namespace")) + "/pods",
                             notesByNode.entrySet().stream()
@@ -61,7 +60,7 @@ public final class ReadyDaemons {
     }
 
     /** A node without a pod lacks nothing: the DaemonSet may no longer want one there. */
-    static List<Unmet> lacking(InternalOp.AwaitCondition wait, JsonNode pods) {
+    static List<Unmet> lacking(Op.AwaitCondition wait, JsonNode pods) {
         var byPlace = Lists.stream(pods.path("items"))
                 .collect(Collectors.groupingBy(pod -> of(pod).orElse("") + "@" + asText(pod.at("/spec/nodeName"))));
         return wait.names().stream()

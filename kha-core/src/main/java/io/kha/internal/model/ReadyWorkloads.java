@@ -7,9 +7,9 @@ import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
+import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,14 +92,14 @@ public final class ReadyWorkloads {
     }
 
     /** A wait for each kind of workload among the counts. */
-    public static List<InternalOp.AwaitCondition> waits(SortedMap<String, Integer> counts, Duration limit) {
+    public static List<Op.AwaitCondition> waits(SortedMap<String, Integer> counts, Duration limit) {
         var byKind = new TreeMap<String, List<String>>();
         counts.entrySet()
                 .forEach(entry -> byKind.computeIfAbsent(part(entry.getKey(), 1), _ -> new ArrayList<>())
                         .add(entry.toString()));
         return byKind.entrySet().stream()
                 .filter(kind -> LISTS.containsKey(kind.getKey()))
-                .map(kind -> new InternalOp.AwaitCondition(
+                .map(kind -> new Op.AwaitCondition(
                         "the " + kind.getKey() + "s of drained nodes are as ready as before",
                         Objects.requireNonNull(LISTS.get(kind.getKey())),
                         kind.getValue(),
@@ -111,7 +111,7 @@ public final class ReadyWorkloads {
     }
 
     /** The workloads with too few ready pods. One that was scaled down or deleted meanwhile needs fewer, or none. */
-    public static List<Unmet> lacking(InternalOp.AwaitCondition wait, JsonNode list) {
+    public static List<Unmet> lacking(Op.AwaitCondition wait, JsonNode list) {
         if (!LISTS.containsValue(wait.path())) {
             return ReadyDaemons.lacking(wait, list);
         }

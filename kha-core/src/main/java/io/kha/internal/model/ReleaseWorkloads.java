@@ -4,7 +4,7 @@ import io.kha.Chart;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.objects.Unmet;
-import io.kha.internal.step.InternalOp;
+import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +19,8 @@ public final class ReleaseWorkloads {
     private ReleaseWorkloads() {}
 
     /** The wait for the workloads of one kind, which are in a list. */
-    public static InternalOp.AwaitCondition await(Chart chart, String kind, String list) {
-        return new InternalOp.AwaitCondition(
+    public static Op.AwaitCondition await(Chart chart, String kind, String list) {
+        return new Op.AwaitCondition(
                 "the " + kind + "s of the chart " + chart.name() + " have their pods",
                 list,
                 List.of(chart.namespace(), chart.name(), kind),
@@ -32,7 +32,7 @@ public final class ReleaseWorkloads {
 
     /** The workloads of the release that lack pods. */
     public static List<Unmet> lacking(
-            InternalOp.AwaitCondition wait, Stream<JsonNode> workloads, BiPredicate<String, JsonNode> excused) {
+            Op.AwaitCondition wait, Stream<JsonNode> workloads, BiPredicate<String, JsonNode> excused) {
         var kind = wait.names().get(2);
         var release = wait.names().get(0) + "/" + wait.names().get(1);
         return workloads

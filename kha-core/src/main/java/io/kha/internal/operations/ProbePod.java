@@ -11,7 +11,6 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.ScriptText;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
@@ -39,8 +38,8 @@ public record ProbePod(String name, Host node, String image, List<String> folder
     static List<Read<?>> reads(Host node, Cluster cluster) {
         var engine = cluster.runtime().engine();
         return engine == Engine.DOCKER
-                ? List.of(facts(node), new InternalRead.Images(engine))
-                : List.of(facts(node), new InternalRead.Images(engine), RuntimeCheck.CONTAINERD);
+                ? List.of(facts(node), new Read.Images(engine))
+                : List.of(facts(node), new Read.Images(engine), RuntimeCheck.CONTAINERD);
     }
 
     static Read.Command facts(Host node) {
@@ -56,7 +55,7 @@ public record ProbePod(String name, Host node, String image, List<String> folder
     private static String image(Seen node, Cluster cluster) {
         var engine = cluster.runtime().engine();
         var present = Known.<List<String>>orElse(
-                () -> List.copyOf(node.get(new InternalRead.Images(engine)).names()), List.of());
+                () -> List.copyOf(node.get(new Read.Images(engine)).names()), List.of());
         var configured = engine == Engine.DOCKER
                 ? Optional.<String>empty()
                 : RuntimeCheck.sandboxImage(node.get(RuntimeCheck.CONTAINERD).out());

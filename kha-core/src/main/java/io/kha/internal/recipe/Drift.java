@@ -5,7 +5,6 @@ import io.kha.PlannedStep;
 import io.kha.internal.document.WorkText;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.workloads.DrainsPaced;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -94,7 +93,7 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
         return plan.recipe().placements().stream()
                         .anyMatch(it -> it.step() instanceof DrainsPaced paced
                                 && paced.id().equals(step.id()))
-                && plan.ops().apply(step).stream().noneMatch(InternalOp.AwaitCondition.class::isInstance);
+                && plan.ops().apply(step).stream().noneMatch(Op.AwaitCondition.class::isInstance);
     }
 
     private Optional<String> lapsed(PlannedStep step, List<Highlight> edits) {

@@ -16,7 +16,6 @@ import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Harmless;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
@@ -189,7 +188,7 @@ final class Effects {
         return switch (op) {
             case Op.Exec exec -> commandActs(exec);
             case Op.Unit unit -> unitActs(unit, host);
-            case InternalOp.RunContainer(var spec) -> Stream.of(new Act("restart", spec.name()));
+            case Op.RunContainer(var spec) -> Stream.of(new Act("restart", spec.name()));
             case Op.Api api ->
                 WORKLOAD.matcher(api.path())
                         .results()
@@ -201,10 +200,10 @@ final class Effects {
                     Op.Sysctl _,
                     Op.LoadModule _,
                     Op.Install _,
-                    InternalOp.LoadImages _,
+                    Op.LoadImages _,
                     Op.Await _,
-                    InternalOp.AwaitGate _,
-                    InternalOp.AwaitCondition _ -> Stream.empty();
+                    Op.AwaitGate _,
+                    Op.AwaitCondition _ -> Stream.empty();
         };
     }
 

@@ -5,7 +5,6 @@ import io.kha.internal.logs.Awaiting;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.render.Flannel;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 
@@ -17,9 +16,8 @@ public final class WaitedFor {
         var node = Suspects.ofNode(cluster);
         return switch (op) {
             // The kubelets have done their part.
-            case InternalOp.AwaitCondition wait
-            when wait.condition().equals(InitializedNodes.CONDITION) -> Suspects.NONE;
-            case InternalOp.AwaitCondition wait -> {
+            case Op.AwaitCondition wait when wait.condition().equals(InitializedNodes.CONDITION) -> Suspects.NONE;
+            case Op.AwaitCondition wait -> {
                 var network = Flannel.inPods(cluster) && needsNetwork(wait.path());
                 yield new Suspects(network ? Lists.with(node, "kube-flannel") : node, false);
             }

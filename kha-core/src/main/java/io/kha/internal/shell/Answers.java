@@ -2,13 +2,12 @@ package io.kha.internal.shell;
 
 import io.kha.Secret;
 import io.kha.internal.pki.CertificateText;
-import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.RunState;
 import io.kha.internal.util.FileText;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Digests;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -50,8 +49,8 @@ final class Answers {
         a.runs(units);
         var software = new SoftwareAnswers(transcript);
         questions.of(Read.Package.class).forEach(p -> a.put(p, software.pack(p.name())));
-        questions.of(InternalRead.Images.class).forEach(i -> a.put(i, software.images(i.engine())));
-        questions.of(InternalRead.Container.class).forEach(c -> a.put(c, software.container(c.name())));
+        questions.of(Read.Images.class).forEach(i -> a.put(i, software.images(i.engine())));
+        questions.of(Read.Container.class).forEach(c -> a.put(c, software.container(c.name())));
         return a.answers;
     }
 
@@ -162,7 +161,7 @@ final class Answers {
     }
 
     private void runs(UnitAnswers units) {
-        for (var read : questions.of(InternalRead.Run.class)) {
+        for (var read : questions.of(Read.Run.class)) {
             Piece intent = piece(read, "intent");
             Piece result = piece(read, "result");
             Piece tail = piece(read, "tail");

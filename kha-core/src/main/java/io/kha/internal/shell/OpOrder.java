@@ -1,6 +1,5 @@
 package io.kha.internal.shell;
 
-import io.kha.internal.step.InternalOp;
 import io.kha.transport.Op;
 import java.util.List;
 
@@ -23,7 +22,7 @@ final class OpOrder {
     private static String service(Op op, String verb) {
         List<String> words = switch (op) {
             case Op.Unit unit -> OpScript.systemctl(unit);
-            case InternalOp.RunContainer(var spec) -> List.of("docker", "start", spec.name());
+            case Op.RunContainer(var spec) -> List.of("docker", "start", spec.name());
             case Op.Exec exec -> exec.argv();
             default -> List.of();
         };

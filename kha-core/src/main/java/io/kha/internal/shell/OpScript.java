@@ -2,9 +2,8 @@ package io.kha.internal.shell;
 
 import io.kha.internal.handover.Handover;
 import io.kha.internal.handover.Share;
-import io.kha.internal.step.ContainerSpec;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.Lists;
+import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.io.IOException;
@@ -96,15 +95,13 @@ final class OpScript {
             case Op.Sysctl(var key, var value) -> call(op, null, "setting", Names.sysctl(key), value);
             case Op.LoadModule(var name) -> call(op, null, "run", "-", "modprobe", "--", name);
             case Op.Install install -> install(install);
-            case InternalOp.LoadImages load ->
-                call(op, load.archive(), words("load", size(load.archive()), loader(load)));
-            case InternalOp.RunContainer(var spec) -> call(op, null, words("container", spec.name(), container(spec)));
+            case Op.LoadImages load -> call(op, load.archive(), words("load", size(load.archive()), loader(load)));
+            case Op.RunContainer(var spec) -> call(op, null, words("container", spec.name(), container(spec)));
             case Op.Exec exec -> exec(exec);
             case Op.Await wait ->
                 call(op, null, words("poll", Names.exactSeconds(wait.interval()), WithoutProxy.of(wait.condition())));
-            case Op.Api _, InternalOp.AwaitCondition _, InternalOp.AwaitGate _ ->
+            case Op.Api _, Op.AwaitCondition _, Op.AwaitGate _ ->
                 throw new IllegalArgumentException("a host's shell cannot do this operation: " + op.describe());
-            case Op.Internal other -> throw InternalOp.unknown(other);
         }
     }
 
@@ -214,7 +211,7 @@ final class OpScript {
                 .toList();
     }
 
-    private static List<String> loader(InternalOp.LoadImages images) {
+    private static List<String> loader(Op.LoadImages images) {
         var loader = switch (images.engine()) {
             case DOCKER -> List.of("docker", "load", "--quiet");
             case CONTAINERD -> List.of("/bin/sh", "-c", IMPORT);

@@ -1,7 +1,6 @@
 package io.kha.internal.shell;
 
 import io.kha.internal.model.ReadName;
-import io.kha.internal.step.InternalRead;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -42,17 +41,15 @@ final class Questions {
     }
 
     /** The reads of an engine's images, or none. */
-    List<InternalRead.Images> images(Engine engine) {
-        return of(InternalRead.Images.class).stream()
-                .filter(i -> i.engine() == engine)
-                .toList();
+    List<Read.Images> images(Engine engine) {
+        return of(Read.Images.class).stream().filter(i -> i.engine() == engine).toList();
     }
 
     /** The units to ask for: those of unit reads, then those of runs. */
     List<String> units() {
         var names = new LinkedHashSet<String>();
         of(Read.Unit.class).forEach(u -> names.add(Names.unit(u.name())));
-        of(InternalRead.Run.class).forEach(r -> names.add(Names.runUnit(r.id())));
+        of(Read.Run.class).forEach(r -> names.add(Names.runUnit(r.id())));
         return List.copyOf(names);
     }
 
@@ -85,7 +82,7 @@ final class Questions {
             }
         }
         k = 0;
-        for (var run : of(InternalRead.Run.class)) {
+        for (var run : of(Read.Run.class)) {
             for (String part : List.of("intent", "result")) {
                 items.add(new Item(run, part, Words.quote(folder(run) + "/" + part)));
             }
@@ -161,11 +158,9 @@ final class Questions {
         call(
                 script,
                 "containers",
-                of(InternalRead.Container.class).stream()
-                        .map(InternalRead.Container::name)
-                        .toList());
+                of(Read.Container.class).stream().map(Read.Container::name).toList());
         int k = 0;
-        for (var run : of(InternalRead.Run.class)) {
+        for (var run : of(Read.Run.class)) {
             String output = Words.quote(folder(run) + "/output");
             script.line("[ ! -f " + output + " ] || tail -c 4096 " + output + " >\"$W/t" + k++ + "\"");
         }
@@ -200,7 +195,7 @@ final class Questions {
         }
     }
 
-    private String folder(InternalRead.Run run) {
+    private String folder(Read.Run run) {
         return state + "/runs/" + Names.run(run.id());
     }
 

@@ -1,6 +1,5 @@
 package io.kha.internal.shell;
 
-import io.kha.internal.step.InternalRead;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
 import java.util.List;
@@ -16,14 +15,12 @@ record ReadFailures(Transcript transcript) {
             case Read.File file -> ofPath(file.path());
             case Read.Certificates(var path) -> ofPath(path);
             case Read.Sysctl sysctl -> ofPath(Questions.path(sysctl));
-            case Read.Unit _, InternalRead.Run _ -> first(of("systemctl", "units", ""), of("grep", "environ", ""));
+            case Read.Unit _, Read.Run _ -> first(of("systemctl", "units", ""), of("grep", "environ", ""));
             case Read.Package _ -> of("dpkg-query", "packages", "");
-            case InternalRead.Container(var name) ->
-                first(of("docker", "containers", name), of("docker", "containers", ""));
-            case InternalRead.Images(var engine) ->
+            case Read.Container(var name) -> first(of("docker", "containers", name), of("docker", "containers", ""));
+            case Read.Images(var engine) ->
                 engine == Engine.DOCKER ? of("docker", "images-docker", "") : of("ctr", "images-containerd", "");
             case Read.Command _, Read.Api _ -> "";
-            case Read.Internal<?> other -> throw InternalRead.unknown(other);
         };
         return why.length() > LIMIT ? why.substring(0, LIMIT) + ".." : why;
     }

@@ -2,11 +2,11 @@ package io.kha.internal.shell;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
-import io.kha.internal.step.ContainerState;
-import io.kha.internal.step.ImageList;
 import io.kha.internal.util.JsonTrees;
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
+import io.kha.transport.ImageList;
 import io.kha.transport.PackageState;
 import java.util.HashMap;
 import java.util.List;

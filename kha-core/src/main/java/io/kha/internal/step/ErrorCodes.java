@@ -56,7 +56,7 @@ public final class ErrorCodes {
             var status = HTTP_STATUS.matcher(result.err());
             return status.lookingAt() ? ofStatus(Integer.parseInt(status.group(1))) : ErrorCode.API_REJECTED;
         }
-        boolean waited = op instanceof Op.Await || (op instanceof InternalOp.AwaitCondition && result.exit() == 137);
+        boolean waited = op instanceof Op.Await || (op instanceof Op.AwaitCondition && result.exit() == 137);
         return KnownFailure.of(op, result)
                 .map(KnownFailure::code)
                 .orElse(waited ? ErrorCode.WAIT_TIMED_OUT : ErrorCode.OPERATION_FAILED);

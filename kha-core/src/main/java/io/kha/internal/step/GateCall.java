@@ -22,26 +22,26 @@ public final class GateCall {
         var gates = after ? maintenance.afterReturn() : maintenance.beforeDrain();
         return IntStream.range(0, gates.size())
                 .filter(i -> after || node.isEmpty() || gates.get(i).kind() != Gate.Kind.COMMAND)
-                .<Op>mapToObj(i -> new InternalOp.AwaitGate(gates.get(i), after, i, node))
+                .<Op>mapToObj(i -> new Op.AwaitGate(gates.get(i), after, i, node))
                 .toList();
     }
 
     public static boolean is(Op op) {
-        return op instanceof InternalOp.AwaitGate;
+        return op instanceof Op.AwaitGate;
     }
 
     /** Whether all that is left of a node's turn begins with the gates after its return. */
     public static boolean isBack(List<Op> ops) {
-        return !ops.isEmpty() && ops.getFirst() instanceof InternalOp.AwaitGate wait && wait.afterReturn();
+        return !ops.isEmpty() && ops.getFirst() instanceof Op.AwaitGate wait && wait.afterReturn();
     }
 
     /** The digest of the gate's command or Job. */
-    public static String digest(InternalOp.AwaitGate wait) {
+    public static String digest(Op.AwaitGate wait) {
         return Content.of(wait.gate().text()).sha256();
     }
 
     /** The key of the definition that lists the gate. */
-    public static String setting(InternalOp.AwaitGate wait) {
+    public static String setting(Op.AwaitGate wait) {
         return wait.afterReturn() ? "maintenance.afterReturn" : "maintenance.beforeDrain";
     }
 }

@@ -67,12 +67,8 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
     /** A verb and what it is done to; empty for an operation that can neither delete nor overwrite. */
     private static Optional<String> touched(Op op) {
         return switch (op) {
-            case Op.Await _,
-                    InternalOp.AwaitCondition _,
-                    InternalOp.AwaitGate _,
-                    Op.MakeDirectory _,
-                    Op.Unit _,
-                    Op.LoadModule _ -> Optional.empty();
+            case Op.Await _, Op.AwaitCondition _, Op.AwaitGate _, Op.MakeDirectory _, Op.Unit _, Op.LoadModule _ ->
+                Optional.empty();
             case Op.WriteFile write -> Optional.of("write " + write.path());
             case Op.Exec exec -> {
                 var command = String.join(" ", exec.argv());
@@ -87,10 +83,9 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
             }
             case Op.Remove(var path) -> Optional.of("remove " + path);
             case Op.Sysctl sysctl -> Optional.of("sysctl " + sysctl.key());
-            case InternalOp.RunContainer(var spec) -> Optional.of("container " + spec.name());
+            case Op.RunContainer(var spec) -> Optional.of("container " + spec.name());
             case Op.Install _ -> Optional.of("packages " + op.describe());
-            case InternalOp.LoadImages _ -> Optional.of("images " + op.describe());
-            case Op.Internal other -> throw InternalOp.unknown(other);
+            case Op.LoadImages _ -> Optional.of("images " + op.describe());
         };
     }
 

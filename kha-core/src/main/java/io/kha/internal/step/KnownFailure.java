@@ -80,7 +80,7 @@ public enum KnownFailure {
             return inLog(said);
         }
         boolean downloads = switch (op) {
-            case Op.Install _, InternalOp.RunContainer _ -> true;
+            case Op.Install _, Op.RunContainer _ -> true;
             case Op.Exec exec -> exec.argv().stream().anyMatch(word -> word.startsWith("pull-"));
             default -> false;
         };

@@ -2,6 +2,7 @@ package io.kha.internal.step;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -18,13 +19,13 @@ public final class RepairWaits {
 
     private RepairWaits() {}
 
-    public static InternalOp.AwaitCondition excusing(InternalOp.AwaitCondition wait, Cluster cluster) {
+    public static Op.AwaitCondition excusing(Op.AwaitCondition wait, Cluster cluster) {
         var nodes = cluster.outForRepair().stream()
                 .filter(host ->
                         cluster.masters().contains(host) || cluster.workers().contains(host))
                 .map(Host::name)
                 .toList();
-        return new InternalOp.AwaitCondition(
+        return new Op.AwaitCondition(
                 wait.what(),
                 wait.path(),
                 wait.names(),

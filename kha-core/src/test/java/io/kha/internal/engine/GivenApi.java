@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Secret;
-import io.kha.internal.step.InternalOp;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -149,8 +148,7 @@ final class GivenApi implements ClusterApi {
     }
 
     static Op await(String path) {
-        return new InternalOp.AwaitCondition(
-                "wait for " + path, path, List.of("x"), 0, "Ready", LONG, Duration.ofSeconds(1));
+        return new Op.AwaitCondition("wait for " + path, path, List.of("x"), 0, "Ready", LONG, Duration.ofSeconds(1));
     }
 
     private final class Door implements Connection {

@@ -19,7 +19,6 @@ import io.kha.internal.logs.Awaiting;
 import io.kha.internal.objects.DryRun;
 import io.kha.internal.step.Drain;
 import io.kha.internal.step.GateCall;
-import io.kha.internal.step.InternalOp;
 import io.kha.transport.Batch;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -35,7 +34,7 @@ class SavedFormsTest {
 
     @Test
     void aGateIsSavedInTheWordsOfEarlierReleases() {
-        var wait = new InternalOp.AwaitGate(Gate.command("true"), true, 1, Optional.of(Host.of("w1", "10.0.0.11")));
+        var wait = new Op.AwaitGate(Gate.command("true"), true, 1, Optional.of(Host.of("w1", "10.0.0.11")));
         var saved = PlannedOps.of(wait);
         assertEquals("await", saved.kind());
         assertEquals(
@@ -68,8 +67,7 @@ class SavedFormsTest {
 
     @Test
     void excusedNodesAreSavedAmongTheNames() {
-        var wait = new InternalOp.AwaitCondition(
-                "it holds", "/", List.of("web"), 0, "Ready", SECOND, SECOND, List.of("w1"));
+        var wait = new Op.AwaitCondition("it holds", "/", List.of("web"), 0, "Ready", SECOND, SECOND, List.of("w1"));
         assertEquals("'web' 'outForRepair=w1'", PlannedOps.of(wait).with().get("names"));
     }
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.internal.objects.Unmet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.YamlTrees;
+import io.kha.transport.Op;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ReadyDaemonsTest {
     private static final String NOTE = "a/Deployment/web=2 a/DaemonSet/csi=1";
 
-    private static List<InternalOp.AwaitCondition> waits(int ready) {
+    private static List<Op.AwaitCondition> waits(int ready) {
         return ReadyDaemons.waits(
                 YamlTrees.read(
                         "{metadata: {namespace: a, name: csi}, status: {desiredNumberScheduled: 4, numberReady: %d}}"

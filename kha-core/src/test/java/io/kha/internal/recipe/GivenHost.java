@@ -4,17 +4,16 @@ import io.kha.Host;
 import io.kha.Secret;
 import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.recipe.base.HostFiles;
-import io.kha.internal.step.ContainerState;
-import io.kha.internal.step.ImageList;
-import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.RunState;
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.ContainerState;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.FileState;
+import io.kha.transport.ImageList;
 import io.kha.transport.Op;
 import io.kha.transport.PackageState;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import io.kha.transport.UnitState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -113,7 +112,7 @@ final class GivenHost {
                             .collect(java.util.stream.Collectors.toSet());
                     for (var engine : io.kha.transport.Engine.values()) {
                         values.put(
-                                new InternalRead.Images(engine),
+                                new Read.Images(engine),
                                 node.asString("").equals("unknown") ? UNKNOWN : new ImageList(true, names));
                     }
                 }
@@ -125,7 +124,7 @@ final class GivenHost {
                         var argv = words.subList(1, words.size());
                         var begun = new Op.Exec(argv, null, r.getKey(), Duration.ZERO, Map.of());
                         var exit = status == RunState.Status.DONE ? Integer.parseInt(words.get(1)) : -1;
-                        values.put(new InternalRead.Run(r.getKey()), new RunState(status, begun.intent(), exit, ""));
+                        values.put(new Read.Run(r.getKey()), new RunState(status, begun.intent(), exit, ""));
                     });
                 default -> throw new IllegalArgumentException("a host has no " + part.getKey());
             }
@@ -205,13 +204,13 @@ final class GivenHost {
     }
 
     private void container(String name, JsonNode node) {
-        var was = (ContainerState) answer(new InternalRead.Container(name));
+        var was = (ContainerState) answer(new Read.Container(name));
         var labels = new HashMap<>(was.labels());
         node.path("labels")
                 .properties()
                 .forEach(l -> labels.put(l.getKey(), l.getValue().asString()));
         values.put(
-                new InternalRead.Container(name),
+                new Read.Container(name),
                 new ContainerState(true, node.path("running").asBoolean(true), labels));
     }
 
@@ -266,9 +265,9 @@ final class GivenHost {
             case Read.Unit _ -> UnitState.ABSENT;
             case Read.Package _ -> PackageState.ABSENT;
             case Read.Certificates _, Read.Sysctl _ -> "";
-            case InternalRead.Images _ -> new ImageList(true, java.util.Set.of());
-            case InternalRead.Container _ -> ContainerState.ABSENT;
-            case InternalRead.Run _ -> RunState.ABSENT;
+            case Read.Images _ -> new ImageList(true, java.util.Set.of());
+            case Read.Container _ -> ContainerState.ABSENT;
+            case Read.Run _ -> RunState.ABSENT;
             default -> throw new IllegalArgumentException("not a read of a host: " + read);
         };
     }

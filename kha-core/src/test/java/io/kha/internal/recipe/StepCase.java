@@ -7,7 +7,6 @@ import io.kha.Host;
 import io.kha.internal.engine.Stage;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Harmless;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.Source;
@@ -226,7 +225,7 @@ final class StepCase {
         for (var op : ops) {
             if (op instanceof Op.WriteFile w && missing.remove(w.path())) {
                 content(wanted.get(w.path()), new String(w.content().inline(), StandardCharsets.UTF_8));
-            } else if (op instanceof InternalOp.RunContainer c
+            } else if (op instanceof Op.RunContainer c
                     && missing.remove(c.spec().name())) {
                 content(wanted.get(c.spec().name()), c.spec().toString());
             }

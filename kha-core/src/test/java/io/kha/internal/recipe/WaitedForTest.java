@@ -12,7 +12,6 @@ import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.releases.Release;
-import io.kha.internal.step.InternalOp;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +88,7 @@ class WaitedForTest {
     private List<String> ofPods(String label) {
         var path = "/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3D" + label;
         var second = Duration.ofSeconds(1);
-        return WaitedFor.by(new InternalOp.AwaitCondition(label, path, List.of(), 1, "Ready", second, second), cluster)
+        return WaitedFor.by(new Op.AwaitCondition(label, path, List.of(), 1, "Ready", second, second), cluster)
                 .programs();
     }
 

@@ -13,9 +13,8 @@ import io.kha.Hostile;
 import io.kha.InvalidClusterException;
 import io.kha.Wording;
 import io.kha.internal.shell.StubbedShell;
-import io.kha.internal.step.ContainerSpec;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.Ip;
+import io.kha.transport.ContainerSpec;
 import io.kha.transport.Op;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -303,13 +302,12 @@ class InjectionTest {
                 "flock",
                 "ip6tables");
         var containers = operations.stream()
-                .filter(op -> op instanceof InternalOp.RunContainer c
-                        && bytes(c.spec().command()) < MOST)
+                .filter(op -> op instanceof Op.RunContainer c && bytes(c.spec().command()) < MOST)
                 .toList();
         assertTrue(containers.size() >= 800, () -> "containers: " + containers.size());
         var wanted = new ArrayList<List<String>>();
         for (var op : containers) {
-            wanted.add(docker(((InternalOp.RunContainer) op).spec()));
+            wanted.add(docker(((Op.RunContainer) op).spec()));
         }
         assertEquals(
                 wanted,

@@ -9,7 +9,6 @@ import io.kha.Cni;
 import io.kha.Secret;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.recipe.BareHosts;
-import io.kha.internal.step.InternalOp;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +81,7 @@ final class Sinks {
                     parts.put("content", file(w.path(), new String(w.content().inline(), StandardCharsets.UTF_8)));
                 }
             }
-            case InternalOp.RunContainer c -> {
+            case Op.RunContainer c -> {
                 parts.put("container", c.spec().name());
                 parts.put("image", c.spec().image());
                 parts.put("command", c.spec().command());

@@ -4,14 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.kha.internal.step.ContainerState;
-import io.kha.internal.step.ImageList;
-import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.RunState;
+import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.FileState;
+import io.kha.transport.ImageList;
 import io.kha.transport.PackageState;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import io.kha.transport.UnitState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -107,16 +106,16 @@ class AnswersTest {
 
     @Test
     void containers_and_images() {
-        var etcd = new InternalRead.Container("etcd");
-        var none = new InternalRead.Container("none");
+        var etcd = new Read.Container("etcd");
+        var none = new Read.Container("none");
         said("containers", "\"/etcd\" true {\"io.kha.config\":\"aa\",\"b\":\"c d\"}");
         said("containers-exit 1", "Error: No such container: none");
         said("images-docker", "kha/etcd:3.5", "<none>:<none>");
         said("images-docker-exit 0");
         said("images-containerd");
         said("images-containerd-exit 1", "ctr: failed to dial \"/run/containerd/containerd.sock\"");
-        var docker = new InternalRead.Images(Engine.DOCKER);
-        var containerd = new InternalRead.Images(Engine.CONTAINERD);
+        var docker = new Read.Images(Engine.DOCKER);
+        var containerd = new Read.Images(Engine.CONTAINERD);
         assertEquals(
                 Map.of(
                         etcd, new ContainerState(true, true, Map.of("io.kha.config", "aa", "b", "c d")),
@@ -128,7 +127,7 @@ class AnswersTest {
 
     @Test
     void a_runtime_that_is_not_installed_has_no_images() {
-        var containerd = new InternalRead.Images(Engine.CONTAINERD);
+        var containerd = new Read.Images(Engine.CONTAINERD);
         said("images-containerd");
         said("images-containerd-exit 127", "timeout: failed to run command 'ctr': No such file or directory");
         assertEquals(Map.of(containerd, new ImageList(false, Set.of())), answers(containerd));
@@ -136,7 +135,7 @@ class AnswersTest {
 
     @Test
     void a_docker_that_does_not_answer_leaves_containers_unknown() {
-        var etcd = new InternalRead.Container("etcd");
+        var etcd = new Read.Container("etcd");
         said("containers");
         said(
                 "containers-exit 1",
@@ -192,7 +191,7 @@ class AnswersTest {
 
     @Test
     void a_run_is_lost_when_its_unit_is_gone_without_a_result() {
-        var run = new InternalRead.Run("init");
+        var run = new Read.Run("init");
         said("units", "MainPID=0\nLoadState=not-found\nActiveState=inactive\nUnitFileState=\nNeedDaemonReload=no\n");
         said("units-exit 0");
         said("y", "abc\n");
@@ -208,7 +207,7 @@ class AnswersTest {
                 new Read.Unit("*.service"),
                 new Read.Unit("-x.service"),
                 new Read.Unit("kubelet"),
-                new InternalRead.Run("../x"),
+                new Read.Run("../x"),
                 new Read.Package("--help"),
                 new Read.Sysctl("../../etc/passwd"))) {
             var questions = new Questions(List.of(read), "/s");

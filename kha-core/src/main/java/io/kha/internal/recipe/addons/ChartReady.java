@@ -11,7 +11,6 @@ import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.RepairExcuse;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.ParseCache;
 import io.kha.internal.step.RepairWaits;
@@ -21,6 +20,7 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
@@ -92,7 +92,7 @@ final class ChartReady extends NamedStep {
         return lacking(chart, excusing(chart, fleet), fleet);
     }
 
-    private static List<Unmet> lacking(Chart chart, List<InternalOp.AwaitCondition> waits, Fleet fleet) {
+    private static List<Unmet> lacking(Chart chart, List<Op.AwaitCondition> waits, Fleet fleet) {
         var release = chart.namespace() + "/" + chart.name();
         return waits.stream()
                 .map(wait -> ReleaseWorkloads.lacking(
@@ -106,13 +106,13 @@ final class ChartReady extends NamedStep {
                 .toList();
     }
 
-    private static List<InternalOp.AwaitCondition> excusing(Chart chart, Fleet fleet) {
+    private static List<Op.AwaitCondition> excusing(Chart chart, Fleet fleet) {
         return waits(chart).stream()
                 .map(wait -> RepairWaits.excusing(wait, fleet.cluster()))
                 .toList();
     }
 
-    private static List<InternalOp.AwaitCondition> waits(Chart chart) {
+    private static List<Op.AwaitCondition> waits(Chart chart) {
         return KINDS.stream()
                 .map(kind -> ReleaseWorkloads.await(chart, kind, list(kind).path()))
                 .toList();

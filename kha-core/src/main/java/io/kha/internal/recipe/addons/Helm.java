@@ -11,7 +11,6 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -32,7 +31,7 @@ final class Helm {
     /** In memory, for a chart and its values while Helm runs. */
     static final String FOLDER = "/run/kha/charts";
 
-    static final InternalRead.Run RUN = new InternalRead.Run("helm");
+    static final Read.Run RUN = new Read.Run("helm");
 
     private Helm() {}
 

@@ -20,7 +20,6 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Scope;
@@ -30,6 +29,7 @@ import io.kha.step.Decision;
 import io.kha.step.Placement;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,8 +54,8 @@ public final class NetworkReady extends NamedStep {
                 : List.of();
     }
 
-    private static List<InternalOp.AwaitCondition> waits(Cluster cluster) {
-        var waits = new ArrayList<InternalOp.AwaitCondition>();
+    private static List<Op.AwaitCondition> waits(Cluster cluster) {
+        var waits = new ArrayList<Op.AwaitCondition>();
         if (!NetworkObjects.areGiven(cluster)) {
             return waits;
         }
@@ -90,7 +90,7 @@ public final class NetworkReady extends NamedStep {
         return waits;
     }
 
-    private static List<InternalOp.AwaitCondition> ofCalico(String host, String port, String version, Duration limit) {
+    private static List<Op.AwaitCondition> ofCalico(String host, String port, String version, Duration limit) {
         return Stream.of("DaemonSet", "Deployment")
                 .map(kind -> NetworkWorkloads.ofCalico(kind, List.of(host, port, version), limit))
                 .toList();
@@ -104,7 +104,7 @@ public final class NetworkReady extends NamedStep {
     }
 
     /** A node that is out for repair, or that the definition does not have, may be dead, and its pod with it. */
-    static InternalOp.AwaitCondition withoutDeadNodes(InternalOp.AwaitCondition wait, Fleet fleet) {
+    static Op.AwaitCondition withoutDeadNodes(Op.AwaitCondition wait, Fleet fleet) {
         var others = new HashMap<>(ApiLists.nodes(fleet.advisory()));
         Where.nodes(fleet.cluster()).stream()
                 .filter(host -> !fleet.cluster().outForRepair().contains(host))
@@ -116,7 +116,7 @@ public final class NetworkReady extends NamedStep {
                         .count());
     }
 
-    private static List<InternalOp.AwaitCondition> waits(Fleet fleet) {
+    private static List<Op.AwaitCondition> waits(Fleet fleet) {
         return fleet.cachedForRun(NetworkReady.class, () -> waits(fleet.cluster())).stream()
                 .map(wait -> withoutDeadNodes(wait, fleet))
                 .toList();
@@ -128,7 +128,7 @@ public final class NetworkReady extends NamedStep {
                 .toList();
     }
 
-    private static Stream<JsonNode> workloads(InternalOp.AwaitCondition wait, Fleet fleet) {
+    private static Stream<JsonNode> workloads(Op.AwaitCondition wait, Fleet fleet) {
         return ApiLists.items(fleet, new Read.Api(wait.path())).stream();
     }
 

@@ -1,9 +1,8 @@
 package io.kha.internal.recipe.base;
 
-import io.kha.internal.step.ContainerState;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
+import io.kha.transport.ContainerState;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -103,7 +102,7 @@ public final class NeededOps {
 
     /** Stops a Docker container in order, and removes it. */
     public static List<Op> containerRemoved(String name) {
-        Map<Read<?>, Object> gone = Map.of(new InternalRead.Container(name), ContainerState.ABSENT);
+        Map<Read<?>, Object> gone = Map.of(new Read.Container(name), ContainerState.ABSENT);
         return Stream.of("stop", "rm")
                 .<Op>map(verb -> command(List.of("docker", verb, name), Duration.ofMinutes(1), gone))
                 .toList();

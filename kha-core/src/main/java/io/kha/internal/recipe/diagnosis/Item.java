@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.diagnosis;
 
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Read;
 import java.util.List;
@@ -50,9 +49,9 @@ public record Item(String name, Kind kind, List<String> subject, int size) {
     }
 
     /** The state of the command that an item of the kind {@link Kind#RUN} is the output of. */
-    public InternalRead.Run run() {
+    public Read.Run run() {
         var parts = subject.getFirst().split("/", -1);
-        return new InternalRead.Run(parts[parts.length - 2]);
+        return new Read.Run(parts[parts.length - 2]);
     }
 
     /** The largest limit for one item with which all fit into so many bytes. Small items stay whole, and the others share the rest. */

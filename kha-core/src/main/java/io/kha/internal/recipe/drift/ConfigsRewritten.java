@@ -13,7 +13,6 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Scope;
@@ -131,7 +130,7 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
                 .toList();
         // The steps that finish a repair skip unmarked hosts. They run after kubeadm/init, but before the joins.
         if (NodeFile.isUnmarked(now)
-                && now.get(new InternalRead.Run(Names.JOIN_RUN)).succeeded()
+                && now.get(new Read.Run(Names.JOIN_RUN)).succeeded()
                 && !(ops.isEmpty() && LostFiles.on(now, cluster).isEmpty())) {
             ops.add(NeededOps.written(NodeFile.marker(seen, cluster), "0644", Content.of("")));
             return Decision.of("the host has joined, and has lost files since", ops);

@@ -13,11 +13,10 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.RunState;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,8 +37,8 @@ record NodeFile(String path, Kind kind, String name) {
             Roles.reads(),
             NodeFilesWhole.FILES,
             new Read.Unit(Names.KUBELET),
-            new InternalRead.Run(Names.INIT_RUN),
-            new InternalRead.Run(Names.JOIN_RUN));
+            new Read.Run(Names.INIT_RUN),
+            new Read.Run(Names.JOIN_RUN));
 
     enum Kind {
         /** A master's CAs and keys, which the steps of the PKI copy from other masters. */
@@ -98,7 +97,7 @@ record NodeFile(String path, Kind kind, String name) {
     /** Whether kha was stopped between kubeadm's success and its own marker. A reset stops the kubelet. */
     static boolean isUnmarked(Seen seen) {
         var runs = Stream.of(Names.INIT_RUN, Names.JOIN_RUN)
-                .map(run -> seen.get(new InternalRead.Run(run)))
+                .map(run -> seen.get(new Read.Run(run)))
                 .filter(run -> run.status() != RunState.Status.ABSENT);
         return Known.orElse(
                 () -> Roles.withoutMarks(seen).isEmpty()

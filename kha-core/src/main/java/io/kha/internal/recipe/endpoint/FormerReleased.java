@@ -14,7 +14,6 @@ import io.kha.internal.render.Keepalived;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Scope;
@@ -114,7 +113,7 @@ public final class FormerReleased extends NamedStep implements MaintenanceStep {
         units.forEach(unit -> files.add(DigestDropIn.path(unit)));
         var container = !nginx.isEmpty()
                 && cluster.runtime().engine() == Engine.DOCKER
-                && seen.get(new InternalRead.Container(NginxRuns.NAME)).exists();
+                && seen.get(new Read.Container(NginxRuns.NAME)).exists();
         var ops = new ArrayList<>(stopped(seen, cluster, units, container));
         files.forEach(path -> ops.add(new Op.Remove(path)));
         ops.add(new Op.Unit(units.getFirst(), Op.Unit.Action.RELOAD));

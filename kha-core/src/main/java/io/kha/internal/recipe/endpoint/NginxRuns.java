@@ -16,10 +16,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
-import io.kha.internal.step.ContainerSpec;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
@@ -27,6 +24,7 @@ import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
+import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
@@ -73,14 +71,12 @@ public final class NginxRuns extends NamedStep {
 
     /** The reads for {@link #runs}. */
     static List<Read<?>> states(Balancer balancer) {
-        return balancer.inContainer() ? List.of(new InternalRead.Container(NAME)) : units();
+        return balancer.inContainer() ? List.of(new Read.Container(NAME)) : units();
     }
 
     /** Whether a host's load balancer runs. */
     static boolean runs(Seen seen, Balancer balancer) {
-        return balancer.inContainer()
-                ? seen.get(new InternalRead.Container(NAME)).running()
-                : unit(seen);
+        return balancer.inContainer() ? seen.get(new Read.Container(NAME)).running() : unit(seen);
     }
 
     private static List<Read<?>> units() {
@@ -114,7 +110,7 @@ public final class NginxRuns extends NamedStep {
         if (cluster.runtime().engine() != Engine.DOCKER) {
             return List.of();
         }
-        return balancer.inContainer() ? units() : List.of(new InternalRead.Container(NAME));
+        return balancer.inContainer() ? units() : List.of(new Read.Container(NAME));
     }
 
     /** Refuses when nginx runs as a unit but should be a container. Both would use the same ports. */
@@ -180,7 +176,7 @@ public final class NginxRuns extends NamedStep {
 
     private static boolean starts(List<Op> ops) {
         return ops.contains(new Op.Unit(UNIT, Op.Unit.Action.RESTART))
-                || ops.stream().anyMatch(InternalOp.RunContainer.class::isInstance);
+                || ops.stream().anyMatch(Op.RunContainer.class::isInstance);
     }
 
     /** While the endpoint moves, nginx reads its configuration without a restart, which would end all requests. */
@@ -208,7 +204,7 @@ public final class NginxRuns extends NamedStep {
                 reloading(seen, cluster, service(NginxConfig.packaged(cluster, masters, module, kept))));
         if (!ops.isEmpty()
                 && (cluster.runtime().engine() == Engine.DOCKER || Pending.moveToContainerd(seen, cluster))
-                && seen.get(new InternalRead.Container(NAME)).exists()) {
+                && seen.get(new Read.Container(NAME)).exists()) {
             ops.addAll(ops.size() - 1, NeededOps.containerRemoved(NAME)); // just before the unit starts
         }
         if (PACKAGES.usedByKha(seen)) {
@@ -231,10 +227,10 @@ public final class NginxRuns extends NamedStep {
                 Map.of(CONFIG, "/etc/nginx/nginx.conf:ro", ReadyApiservers.FOLDER, ReadyApiservers.FOLDER + ":ro"),
                 Map.of(LABEL, TextDigest.of(image + config).substring(0, 16)));
         var ops = new ArrayList<Op>(NeededOps.text(seen, CONFIG, config));
-        var state = seen.get(new InternalRead.Container(NAME));
+        var state = seen.get(new Read.Container(NAME));
         if (!state.running()
                 || !spec.labels().equals(Map.of(LABEL, state.labels().getOrDefault(LABEL, "")))) {
-            ops.add(new InternalOp.RunContainer(spec));
+            ops.add(new Op.RunContainer(spec));
         }
         return ops;
     }

@@ -19,16 +19,15 @@ import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
-import io.kha.internal.step.RunState;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,7 @@ import java.util.stream.Stream;
  * and the former selves of masters that were installed anew, also at another address, or whose join failed. The first member that stays does it.
  */
 public final class DeadMembersRemoved extends NamedStep implements MaintenanceStep {
-    private static final InternalRead.Run JOIN = new InternalRead.Run(Names.JOIN_RUN);
+    private static final Read.Run JOIN = new Read.Run(Names.JOIN_RUN);
 
     public DeadMembersRemoved() {
         super(StepId.STACKED_DEAD_MEMBERS, "dead members are removed from etcd");

@@ -7,13 +7,13 @@ import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.ContainerSpec;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
+import io.kha.transport.ContainerSpec;
 import io.kha.transport.Engine;
+import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** An etcd member as a Docker container. Labels record how the container was made. */
 public record EtcdContainer(Cluster cluster, Host host, Inventory inventory) {
     public static final String NAME = EtcdFolder.CONTAINER;
-    public static final InternalRead.Container READ = new InternalRead.Container(NAME);
+    public static final Read.Container READ = new Read.Container(NAME);
     private static final String CONFIG = "io.kha.config";
     private static final String IMAGE = "io.kha.image";
     private static final String MEMBERS = "io.kha.members";

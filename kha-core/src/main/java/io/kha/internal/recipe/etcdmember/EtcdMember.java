@@ -18,7 +18,6 @@ import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Scope;
@@ -366,7 +365,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         var ops = new ArrayList<Op>();
         ops.add(new Op.MakeDirectory(cluster.etcd().dataDir(), "0700", EtcdUser.owner(cluster)));
         if (container()) {
-            ops.add(new InternalOp.RunContainer(asContainer().spec(seen, arguments, digest(seen, arguments))));
+            ops.add(new Op.RunContainer(asContainer().spec(seen, arguments, digest(seen, arguments))));
             return ops;
         }
         files(seen)

@@ -9,9 +9,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.shell.Words;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.RunState;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -20,6 +18,7 @@ import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +27,7 @@ public final class EtcdDataOurs extends NamedStep {
     static final String REACH =
             "check that etcd runs with a quorum, that the master reaches its port, and that the credentials are for this etcd";
 
-    private static final InternalRead.Run INIT = new InternalRead.Run(Names.INIT_RUN);
+    private static final Read.Run INIT = new Read.Run(Names.INIT_RUN);
     private static final String WHERE = "etcd.existing";
 
     public EtcdDataOurs() {

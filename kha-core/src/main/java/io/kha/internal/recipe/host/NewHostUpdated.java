@@ -13,7 +13,6 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
@@ -30,7 +29,7 @@ import java.util.Map;
 
 /** Updates all packages of a host once, before the host becomes part of the cluster. */
 public final class NewHostUpdated extends NamedStep {
-    private static final InternalRead.Run RUN = new InternalRead.Run("update");
+    private static final Read.Run RUN = new Read.Run("update");
     /** Without this file, Amazon Linux 2023 stays with its installed release, which gets no updates. */
     private static final Read.File CHOSEN_RELEASE = Read.file("/etc/dnf/vars/releasever");
     /** Exists only during an update. */

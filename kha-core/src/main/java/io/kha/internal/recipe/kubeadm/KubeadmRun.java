@@ -19,9 +19,7 @@ import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.OlderDocuments;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.Reported;
-import io.kha.internal.step.RunState;
 import io.kha.internal.step.SecondTry;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -29,6 +27,7 @@ import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -122,7 +121,7 @@ public record KubeadmRun(String verb, String mark) {
     }
 
     public List<Read<?>> reads() {
-        return Lists.with(Roles.reads(), new InternalRead.Run(id()), Read.text(config()), Read.file(Notes.REBUILT));
+        return Lists.with(Roles.reads(), new Read.Run(id()), Read.text(config()), Read.file(Notes.REBUILT));
     }
 
     /** Refuses to turn a master into a worker or the reverse, which kubeadm does only after a reset. */
@@ -172,7 +171,7 @@ public record KubeadmRun(String verb, String mark) {
     }
 
     private RunState state(Seen seen) {
-        return seen.get(new InternalRead.Run(id()));
+        return seen.get(new Read.Run(id()));
     }
 
     /** Whether the run was ever started on the host. */

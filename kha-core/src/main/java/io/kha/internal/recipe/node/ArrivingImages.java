@@ -5,7 +5,6 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.render.ScriptText;
-import io.kha.internal.step.InternalRead;
 import io.kha.step.Seen;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
@@ -31,8 +30,8 @@ final class ArrivingImages {
 
     private ArrivingImages() {}
 
-    static InternalRead.Images images(Cluster cluster) {
-        return new InternalRead.Images(cluster.runtime().engine());
+    static Read.Images images(Cluster cluster) {
+        return new Read.Images(cluster.runtime().engine());
     }
 
     static boolean areNoted(Seen seen) {

@@ -7,7 +7,6 @@ import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
@@ -87,7 +86,7 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
                         Shown.plain(byDigest.get()),
                         Remedies.of("name the image by its tag and create the archive again, or use containerd"));
             }
-            loads.add(new InternalOp.LoadImages(engine, archive.file(), archive.images()));
+            loads.add(new Op.LoadImages(engine, archive.file(), archive.images()));
         }
         var note = pinned.isEmpty()
                 ? seen.get(Read.text(Notes.PINNED_IMAGES)).exists()

@@ -10,7 +10,6 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.step.Cells;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -62,7 +61,7 @@ public final class MasterRoles extends FixedReadsStep implements MaintenanceStep
                 continue;
             }
             if (node.isEmpty()) {
-                ops.add(new InternalOp.AwaitCondition(
+                ops.add(new Op.AwaitCondition(
                         master + " is a node again",
                         ApiLists.NODES.path(),
                         List.of(master.name()),

@@ -12,15 +12,14 @@ import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.Templates;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.RunState;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,9 +42,9 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
     public static final Read.Command FILES =
             new Read.Command(List.of("bash", "-c", Templates.text("node-files"), "node-files"), Duration.ofSeconds(40));
 
-    private static final InternalRead.Run INIT = new InternalRead.Run(Names.INIT_RUN);
-    private static final InternalRead.Run JOIN = new InternalRead.Run(Names.JOIN_RUN);
-    private static final InternalRead.Run UPGRADE = new InternalRead.Run("upgrade");
+    private static final Read.Run INIT = new Read.Run(Names.INIT_RUN);
+    private static final Read.Run JOIN = new Read.Run(Names.JOIN_RUN);
+    private static final Read.Run UPGRADE = new Read.Run("upgrade");
     private static final String KUBELET = "/var/lib/kubelet/";
     private static final String CLIENT = KUBELET + "pki/kubelet-client-current.pem";
     private static final String BOOTSTRAP = "/etc/kubernetes/bootstrap-kubelet.conf";

@@ -6,12 +6,12 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;
 
@@ -50,7 +50,7 @@ public final class NodesListed extends FixedReadsStep implements MaintenanceStep
     private static Decision await(List<String> names) {
         return Decision.change(
                 "not all hosts are nodes yet",
-                new InternalOp.AwaitCondition(
+                new Op.AwaitCondition(
                         "the API has the nodes that are to get labels and taints",
                         ApiLists.NODES.path(),
                         names,

@@ -15,9 +15,9 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Engine;
+import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,6 @@ public final class SandboxImage {
     private static Stream<String> loaded(Host node, Fleet fleet) {
         // containerd does not run yet.
         return Known.orElse(
-                () -> fleet.seen(node).get(new InternalRead.Images(Engine.CONTAINERD)).names().stream(),
-                Stream.empty());
+                () -> fleet.seen(node).get(new Read.Images(Engine.CONTAINERD)).names().stream(), Stream.empty());
     }
 }

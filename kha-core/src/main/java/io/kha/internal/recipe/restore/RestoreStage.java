@@ -33,8 +33,6 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.RunState;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
@@ -42,6 +40,7 @@ import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +50,7 @@ import java.util.Set;
 
 /** One stage of a restore on a host. Each ends on all hosts before the next begins. */
 record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId, Destructive, Disruptive {
-    private static final InternalRead.Run STOPPING = new InternalRead.Run("end-control-plane");
+    private static final Read.Run STOPPING = new Read.Run("end-control-plane");
 
     @Override
     public StepId stepId() {

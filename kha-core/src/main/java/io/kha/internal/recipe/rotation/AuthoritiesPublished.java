@@ -8,7 +8,6 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.BuiltInStep;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Base64Text;
@@ -119,7 +118,7 @@ record AuthoritiesPublished(Rotation stage, String title) implements BuiltInStep
     }
 
     private static Op await(String where, String list, String value) {
-        return new InternalOp.AwaitCondition(
+        return new Op.AwaitCondition(
                 "controller-manager has published the CAs in " + where,
                 "/api/v1/" + list,
                 List.of(),

@@ -16,7 +16,6 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
@@ -193,7 +192,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
     }
 
     private static Op await(String what, String path, List<String> uids, String condition, Cluster cluster) {
-        return new InternalOp.AwaitCondition(
+        return new Op.AwaitCondition(
                 what, path, uids, 0, condition, cluster.maintenance().drainTimeout(), Duration.ofSeconds(2));
     }
 }

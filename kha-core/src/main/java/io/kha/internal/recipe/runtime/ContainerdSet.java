@@ -16,7 +16,6 @@ import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
@@ -122,7 +121,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
                     seen,
                     fleet,
                     !isNode && (otherRoot || hasRoot)
-                            ? Map.of(new InternalRead.Images(Engine.CONTAINERD), Op.Unsettled.UNSETTLED)
+                            ? Map.of(new Read.Images(Engine.CONTAINERD), Op.Unsettled.UNSETTLED)
                             : Map.of()));
         }
         return Decision.of("settings are missing or differ", ops);

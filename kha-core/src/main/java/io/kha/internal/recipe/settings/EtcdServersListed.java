@@ -19,7 +19,6 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Scope;
@@ -51,7 +50,7 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
     @Override
     public List<Read<?>> reads(Scope scope) {
         List<Read<?>> reads =
-                Lists.with(Roles.reads(), Apiservers.MANIFEST, UNFINISHED.read(), new InternalRead.Run(Names.JOIN_RUN));
+                Lists.with(Roles.reads(), Apiservers.MANIFEST, UNFINISHED.read(), new Read.Run(Names.JOIN_RUN));
         return scope.cluster().etcd().existing().isPresent()
                 ? Lists.with(reads, ready(scope.host(), scope.cluster()))
                 : reads;

@@ -10,9 +10,9 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.RunState;
 import io.kha.step.Decision;
+import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.util.List;
 import java.util.Optional;
 
@@ -77,7 +77,7 @@ public final class ControlPlane {
                         .map(fleet.advisory()::seen)
                         .anyMatch(seen -> Roles.hasControlPlane(seen)
                                 && (Roles.isMaster(seen)
-                                        || seen.get(new InternalRead.Run(Names.JOIN_RUN))
+                                        || seen.get(new Read.Run(Names.JOIN_RUN))
                                                 .succeeded())
                                 && seen.get(EtcdFolder.read(cluster)).exists());
     }
@@ -86,8 +86,7 @@ public final class ControlPlane {
     public static Optional<Host> firstMaster(Fleet fleet) {
         var answering = fleet.answering(fleet.cluster().masters());
         return answering.stream()
-                .filter(m ->
-                        fleet.seen(m).get(new InternalRead.Run(Names.INIT_RUN)).status() != RunState.Status.ABSENT)
+                .filter(m -> fleet.seen(m).get(new Read.Run(Names.INIT_RUN)).status() != RunState.Status.ABSENT)
                 .findFirst()
                 .or(() -> answering.stream().findFirst());
     }

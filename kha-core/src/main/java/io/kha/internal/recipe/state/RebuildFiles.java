@@ -11,12 +11,11 @@ import io.kha.internal.render.ScriptText;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.CommandNote;
-import io.kha.internal.step.ContainerState;
-import io.kha.internal.step.InternalRead;
-import io.kha.internal.step.RunState;
 import io.kha.internal.util.Lists;
+import io.kha.transport.ContainerState;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import io.kha.transport.UnitState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -113,8 +112,8 @@ public record RebuildFiles(List<String> files, List<String> marked, String membe
                 case Read.Unit(var name)
                 when name.equals(Names.KUBELET) ->
                     answers.put(read, new UnitState(true, "disabled", "inactive", "", false));
-                case InternalRead.Container _ -> answers.put(read, ContainerState.ABSENT);
-                case InternalRead.Run _ -> answers.put(read, RunState.ABSENT);
+                case Read.Container _ -> answers.put(read, ContainerState.ABSENT);
+                case Read.Run _ -> answers.put(read, RunState.ABSENT);
                 default -> {}
             }
         }

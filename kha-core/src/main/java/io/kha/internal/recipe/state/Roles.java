@@ -12,7 +12,6 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
@@ -86,9 +85,7 @@ public final class Roles {
                         && !isNode(master)
                         && Stream.of(Names.INIT_RUN, Names.JOIN_RUN)
                                 .anyMatch(run -> Known.orElse(
-                                        () -> master.get(new InternalRead.Run(run))
-                                                .succeeded(),
-                                        false)));
+                                        () -> master.get(new Read.Run(run)).succeeded(), false)));
     }
 
     /** The API server's address and port in one of a node's kubeconfigs. */

@@ -10,7 +10,6 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.GateCall;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -83,9 +82,8 @@ public record DrainGates(Unfinished marker) {
     /** Refuses a plan with a Job whose namespace is missing, which would show only when a node has been drained. */
     public static List<Diagnostic> missingNamespaces(Draft plan) {
         return plan.steps().stream()
-                .flatMap(step ->
-                        Lists.only(InternalOp.AwaitGate.class, plan.ops().apply(step)).stream())
-                .map(InternalOp.AwaitGate::gate)
+                .flatMap(step -> Lists.only(Op.AwaitGate.class, plan.ops().apply(step)).stream())
+                .map(Op.AwaitGate::gate)
                 .filter(gate -> gate.kind() == Gate.Kind.JOB && plan.fleet().answers(Fleet.API))
                 .distinct()
                 .map(gate -> GateJob.of(gate.text()))
@@ -104,7 +102,7 @@ public record DrainGates(Unfinished marker) {
 
     /** The operations, unless one is a gate that cannot run. */
     public static Decision decision(String reason, List<Op> ops) {
-        return Lists.only(InternalOp.AwaitGate.class, ops).stream()
+        return Lists.only(Op.AwaitGate.class, ops).stream()
                 .filter(call -> call.gate().kind() == Gate.Kind.CODE
                         && call.gate().code().isEmpty())
                 .findFirst()

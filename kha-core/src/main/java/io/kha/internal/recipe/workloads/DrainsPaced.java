@@ -14,7 +14,6 @@ import io.kha.internal.step.Cells;
 import io.kha.internal.step.Declaration;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -154,7 +153,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
         }
 
         /** The pods of a host that is absent or leaves cannot come back. */
-        private static List<InternalOp.AwaitCondition> daemons(Map<String, String> notes, Fleet fleet, Duration limit) {
+        private static List<Op.AwaitCondition> daemons(Map<String, String> notes, Fleet fleet, Duration limit) {
             var present = fleet.answering(fleet.cluster().hosts()).stream()
                     .map(Host::name)
                     .filter(node -> notes.getOrDefault(node, "").contains(ReadyDaemons.KIND))

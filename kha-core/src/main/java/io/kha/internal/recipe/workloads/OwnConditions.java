@@ -5,7 +5,7 @@ import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.model.ReleaseWorkloads;
 import io.kha.internal.objects.Unmet;
-import io.kha.internal.step.InternalOp;
+import io.kha.transport.Op;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -20,7 +20,7 @@ public final class OwnConditions {
      * @param list the API's answer for the wait's path
      * @return the objects that are still waited for; empty if the condition is not kha's
      */
-    public static Optional<List<Unmet>> lacking(InternalOp.AwaitCondition wait, String list) {
+    public static Optional<List<Unmet>> lacking(Op.AwaitCondition wait, String list) {
         return ObjectConditions.lacking(wait, list);
     }
 
@@ -29,8 +29,7 @@ public final class OwnConditions {
      *
      * @param get returns the API's answer to a GET of a path, or an empty text
      */
-    public static Optional<List<Unmet>> lacking(
-            InternalOp.AwaitCondition wait, String list, UnaryOperator<String> get) {
+    public static Optional<List<Unmet>> lacking(Op.AwaitCondition wait, String list, UnaryOperator<String> get) {
         return ObjectConditions.lacking(wait, list, new RepairExcuse(wait.excused(), get)::covers);
     }
 
@@ -41,7 +40,7 @@ public final class OwnConditions {
      * @return empty if kha knows no causes for the wait's condition
      */
     public static Optional<List<Unmet>> explained(
-            InternalOp.AwaitCondition wait, List<Unmet> lacking, UnaryOperator<String> get) {
+            Op.AwaitCondition wait, List<Unmet> lacking, UnaryOperator<String> get) {
         return List.of(ReadyWorkloads.CONDITION, ReleaseWorkloads.CONDITION, NetworkWorkloads.CONDITION)
                         .contains(wait.condition())
                 ? Optional.of(ReadyWorkloads.explained(lacking, get))

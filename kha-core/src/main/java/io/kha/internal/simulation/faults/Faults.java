@@ -1,6 +1,5 @@
 package io.kha.internal.simulation.faults;
 
-import io.kha.internal.step.InternalOp;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.transport.Op;
@@ -101,9 +100,7 @@ public final class Faults {
             case UNANSWERED -> point.kind() == Point.Kind.READS;
             case UNDONE -> // a command and a wait tell what they saw
                 point.kind() == Point.Kind.OP
-                        && !(op instanceof Op.Exec
-                                || op instanceof Op.Await
-                                || op instanceof InternalOp.AwaitCondition);
+                        && !(op instanceof Op.Exec || op instanceof Op.Await || op instanceof Op.AwaitCondition);
             default -> point.kind() == Point.Kind.OP;
         };
     }

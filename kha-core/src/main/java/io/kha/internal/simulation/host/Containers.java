@@ -2,13 +2,13 @@ package io.kha.internal.simulation.host;
 
 import io.kha.internal.simulation.base.Changes;
 import io.kha.internal.simulation.faults.OpFailure;
-import io.kha.internal.step.ContainerSpec;
-import io.kha.internal.step.ContainerState;
-import io.kha.internal.step.ImageList;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedHost;
+import io.kha.transport.ContainerSpec;
+import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
+import io.kha.transport.ImageList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.kha.internal.simulation.host;
 
-import io.kha.internal.step.RunState;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
+import io.kha.transport.RunState;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;

@@ -14,8 +14,8 @@ import io.kha.internal.simulation.objects.GarbageCollector;
 import io.kha.internal.simulation.objects.JsonPatch;
 import io.kha.internal.simulation.objects.Merges;
 import io.kha.internal.simulation.objects.Selectors;
-import io.kha.internal.step.InternalOp;
 import io.kha.transport.ApiAnswer;
+import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -266,7 +266,7 @@ public record ApiVerbs(ApiObjects objects, String version) {
     }
 
     /** The objects of a list that lack what is waited for, each in words. */
-    public static List<String> lacking(ObjectNode list, InternalOp.AwaitCondition op) {
+    public static List<String> lacking(ObjectNode list, Op.AwaitCondition op) {
         var lacking = new ArrayList<String>();
         op.names().stream()
                 .filter(name -> !Selectors.has(list, name, op.condition()))

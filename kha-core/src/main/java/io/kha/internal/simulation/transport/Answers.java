@@ -8,11 +8,10 @@ import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.LoadedCertificates;
 import io.kha.internal.simulation.kubernetes.Neighbourhood;
-import io.kha.internal.step.ContainerState;
-import io.kha.internal.step.InternalRead;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
+import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
 import org.jspecify.annotations.Nullable;
@@ -30,15 +29,15 @@ record Answers(SimulatedFleet fleet) {
             case Read.Unit(var name) -> parts.units.state(name);
             case Read.Package(var name) -> parts.packages.state(name);
             case Read.Sysctl(var key) -> parts.kernel.setting(key);
-            case InternalRead.Images(var engine) ->
+            case Read.Images(var engine) ->
                 parts.containers.installed(engine)
                                 && !HostParts.of(host).containers.answers(engine)
                         ? null
                         : parts.containers.images(engine);
-            case InternalRead.Container _ when !HostParts.of(host).hasProgram("docker") -> ContainerState.ABSENT;
-            case InternalRead.Container(var name) ->
+            case Read.Container _ when !HostParts.of(host).hasProgram("docker") -> ContainerState.ABSENT;
+            case Read.Container(var name) ->
                 HostParts.of(host).containers.answers(Engine.DOCKER) ? parts.containers.state(name) : null;
-            case InternalRead.Run(var id) -> parts.runs.state(id);
+            case Read.Run(var id) -> parts.runs.state(id);
             case Read.Command c when c.equals(HostFiles.READ) -> Program.ok(HostFiles.answer(parts.files.listed()));
             case Read.Command c when LastErrors.is(c) -> Program.ok(""); // a simulated host has no logs
             case Read.Command c
@@ -49,7 +48,6 @@ record Answers(SimulatedFleet fleet) {
             case Read.Command c when c.argv().indexOf("neighbours") == 3 -> Program.ok(Neighbourhood.of(host));
             case Read.Command c -> FleetParts.of(fleet).runProgram(host, c.argv(), new byte[0]);
             case Read.Api _ -> throw new IllegalArgumentException(read + " is not for a host");
-            case Read.Internal<?> other -> throw InternalRead.unknown(other);
         };
     }
 }

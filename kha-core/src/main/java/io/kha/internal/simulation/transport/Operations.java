@@ -5,8 +5,6 @@ import io.kha.internal.simulation.host.Containers;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Units;
-import io.kha.internal.step.InternalOp;
-import io.kha.internal.step.RunState;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
@@ -14,6 +12,7 @@ import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
+import io.kha.transport.RunState;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,14 +44,13 @@ record Operations(SimulatedFleet fleet) {
                 parts.packages.install(versions, hold, source);
                 parts.units.reload();
             }
-            case InternalOp.LoadImages load -> load(parts.containers, load);
-            case InternalOp.RunContainer(var spec) -> parts.containers.run(spec);
+            case Op.LoadImages load -> load(parts.containers, load);
+            case Op.RunContainer(var spec) -> parts.containers.run(spec);
             case Op.Exec exec -> {
                 return exec(host, exec);
             }
-            case Op.Await _, Op.Api _, InternalOp.AwaitCondition _, InternalOp.AwaitGate _ ->
+            case Op.Await _, Op.Api _, Op.AwaitCondition _, Op.AwaitGate _ ->
                 throw new IllegalArgumentException(op.describe() + " is not for a host");
-            case Op.Internal other -> throw InternalOp.unknown(other);
         }
         return new OpResult(0, "", "");
     }
@@ -110,7 +108,7 @@ record Operations(SimulatedFleet fleet) {
         }
     }
 
-    private static void load(Containers containers, InternalOp.LoadImages op) {
+    private static void load(Containers containers, Op.LoadImages op) {
         bytes(op.archive());
         if (!containers.answers(op.engine())) {
             throw new OpFailure(1, "the container runtime does not answer");

@@ -16,7 +16,6 @@ import io.kha.internal.simulation.kubernetes.Controllers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.kubernetes.NodeProxies;
 import io.kha.internal.simulation.objects.ApiDefaults;
-import io.kha.internal.step.InternalOp;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
@@ -108,7 +107,7 @@ public final class SimulatedApi extends BatchingConnection {
     private OpResult result(Op op, Watch watch) throws InterruptedException {
         return switch (op) {
             case Op.Api api -> change(api);
-            case InternalOp.AwaitCondition await -> await(await, watch);
+            case Op.AwaitCondition await -> await(await, watch);
             default -> throw new IllegalArgumentException(op.describe() + " is not for the API");
         };
     }
@@ -128,7 +127,7 @@ public final class SimulatedApi extends BatchingConnection {
                                 + asText(Json.read(answer.body()).path("message")));
     }
 
-    private OpResult await(InternalOp.AwaitCondition op, Watch watch) throws InterruptedException {
+    private OpResult await(Op.AwaitCondition op, Watch watch) throws InterruptedException {
         var deadline = fleet.clock().instant().plus(op.deadline());
         while (true) {
             requireOpen();
@@ -153,7 +152,7 @@ public final class SimulatedApi extends BatchingConnection {
         return verbs().get(path).body();
     }
 
-    private List<Unmet> lacking(InternalOp.AwaitCondition op) {
+    private List<Unmet> lacking(Op.AwaitCondition op) {
         try {
             if (!op.path().startsWith("/")) {
                 var answer = there(URI.create(op.path()));

@@ -6,7 +6,6 @@ import io.kha.Version;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.step.ErrorCodes;
-import io.kha.internal.step.InternalOp;
 import io.kha.k8s.internal.client.Change;
 import io.kha.k8s.internal.client.Deadlines;
 import io.kha.k8s.internal.client.Direct;
@@ -82,7 +81,7 @@ public final class Api {
     public void carryOut(Op op) {
         var result = interruptible(() -> switch (op) {
             case Op.Api api -> new Change(reach).carryOut(api, () -> {});
-            case InternalOp.AwaitCondition await -> new Wait(reach).carryOut(await, Watch.NONE);
+            case Op.AwaitCondition await -> new Wait(reach).carryOut(await, Watch.NONE);
             default -> throw new IllegalArgumentException(op.describe() + " is not for the API");
         });
         if (!result.ok()) {

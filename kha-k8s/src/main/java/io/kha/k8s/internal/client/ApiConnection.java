@@ -1,6 +1,5 @@
 package io.kha.k8s.internal.client;
 
-import io.kha.internal.step.InternalOp;
 import io.kha.step.Fleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
@@ -53,7 +52,7 @@ public final class ApiConnection implements Connection {
     private OpResult carryOut(Op op, Runnable again, Watch watch) throws InterruptedException {
         return switch (op) {
             case Op.Api api -> new Change(reach).carryOut(api, again);
-            case InternalOp.AwaitCondition await -> new Wait(reach).carryOut(await, watch);
+            case Op.AwaitCondition await -> new Wait(reach).carryOut(await, watch);
             default -> new OpResult(2, "", "the Kubernetes API cannot do this operation: " + op.describe());
         };
     }

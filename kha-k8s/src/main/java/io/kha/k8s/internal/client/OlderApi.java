@@ -10,7 +10,6 @@ import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -113,9 +112,9 @@ public final class OlderApi {
     }
 
     private static Op op(Op op, Cluster cluster) {
-        if (op instanceof InternalOp.AwaitCondition a) {
+        if (op instanceof Op.AwaitCondition a) {
             var path = translated(a.path(), PATHS, cluster);
-            return new InternalOp.AwaitCondition(
+            return new Op.AwaitCondition(
                     a.what(), path, a.names(), a.atLeast(), a.condition(), a.deadline(), a.interval(), a.excused());
         }
         if (!(op instanceof Op.Api api)) {

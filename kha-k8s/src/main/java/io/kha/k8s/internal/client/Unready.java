@@ -2,9 +2,9 @@ package io.kha.k8s.internal.client;
 
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
-import io.kha.internal.step.InternalOp;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
+import io.kha.transport.Op;
 import io.kha.transport.TransportException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ record Unready(Reach reach) {
     private static final int NAMED = 3;
 
     /** The pods or nodes that are waited for, each with its node; with an empty text for a pod that has none. */
-    static Map<String, String> nodes(InternalOp.AwaitCondition op, List<Unmet> unmet, List<Doc> items) {
+    static Map<String, String> nodes(Op.AwaitCondition op, List<Unmet> unmet, List<Doc> items) {
         var nodes = new TreeMap<String, String>();
         var ofNodes = OF_NODES.matcher(op.path()).matches();
         if (ofNodes || OF_PODS.matcher(op.path()).matches()) {
@@ -45,8 +45,7 @@ record Unready(Reach reach) {
     }
 
     /** Returns a line for each object, and adds the state of pods, the pods of workloads, and the last warning on each object. */
-    List<String> explained(InternalOp.AwaitCondition op, List<Unmet> unmet, List<Doc> items)
-            throws InterruptedException {
+    List<String> explained(Op.AwaitCondition op, List<Unmet> unmet, List<Doc> items) throws InterruptedException {
         if (!op.path().startsWith("/")) {
             return unmet.stream().map(Unmet::toString).toList();
         }

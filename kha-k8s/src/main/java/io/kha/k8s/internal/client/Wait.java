@@ -3,8 +3,8 @@ package io.kha.k8s.internal.client;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.workloads.OwnConditions;
-import io.kha.internal.step.InternalOp;
 import io.kha.k8s.internal.json.Pods;
+import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
@@ -30,7 +30,7 @@ public record Wait(Reach reach) {
         }
     }
 
-    public OpResult carryOut(InternalOp.AwaitCondition op, Watch watch) throws InterruptedException {
+    public OpResult carryOut(Op.AwaitCondition op, Watch watch) throws InterruptedException {
         var end = System.nanoTime() + op.deadline().toNanos();
         while (true) {
             var look = look(op);
@@ -80,7 +80,7 @@ public record Wait(Reach reach) {
         return needless;
     }
 
-    private Look look(InternalOp.AwaitCondition op) throws InterruptedException {
+    private Look look(Op.AwaitCondition op) throws InterruptedException {
         try {
             if (!op.path().startsWith("/")) {
                 var answer = reach.askThere(Request.get(op.path()));
@@ -105,40 +105,39 @@ public record Wait(Reach reach) {
     }
 
     /** Waiting until the workload of a path has replaced its pods, and the new ones are available. */
-    public static InternalOp.AwaitCondition rolledOut(String what, String workload, Duration limit) {
+    public static Op.AwaitCondition rolledOut(String what, String workload, Duration limit) {
         return of(what, workload, List.of(), "io.kha/RolledOut", limit);
     }
 
     /** Waiting until the object of a path has a condition. */
-    public static InternalOp.AwaitCondition has(String what, String object, String condition, Duration limit) {
+    public static Op.AwaitCondition has(String what, String object, String condition, Duration limit) {
         return of(what, object, List.of(object.substring(object.lastIndexOf('/') + 1)), condition, limit);
     }
 
     /** Waiting until a deleted object is gone, ten minutes at most. */
-    public static InternalOp.AwaitCondition gone(String what, String object, String uid) {
+    public static Op.AwaitCondition gone(String what, String object, String uid) {
         return of(what, object, List.of(uid), "io.kha/Gone", Duration.ofMinutes(10));
     }
 
     /** Waiting until a list has none of the objects with these UIDs, ten minutes at most. */
-    public static InternalOp.AwaitCondition gone(String what, String list, List<String> uids) {
-        return new InternalOp.AwaitCondition(
-                what, list, uids, 0, "io.kha/Gone", Duration.ofMinutes(10), Duration.ofSeconds(1));
+    public static Op.AwaitCondition gone(String what, String list, List<String> uids) {
+        return new Op.AwaitCondition(what, list, uids, 0, "io.kha/Gone", Duration.ofMinutes(10), Duration.ofSeconds(1));
     }
 
-    private static InternalOp.AwaitCondition of(
+    private static Op.AwaitCondition of(
             String what, String object, List<String> names, String condition, Duration limit) {
         int slash = object.lastIndexOf('/');
         var list = object.substring(0, slash) + "?fieldSelector=metadata.name%3D" + object.substring(slash + 1);
-        return new InternalOp.AwaitCondition(what, list, names, 0, condition, limit, Duration.ofSeconds(1));
+        return new Op.AwaitCondition(what, list, names, 0, condition, limit, Duration.ofSeconds(1));
     }
 
     /** Waiting for objects to be Ready, ten minutes at most, asked each second. */
-    public static InternalOp.AwaitCondition ready(String what, String path, List<String> names, int atLeast) {
-        return new InternalOp.AwaitCondition(
+    public static Op.AwaitCondition ready(String what, String path, List<String> names, int atLeast) {
+        return new Op.AwaitCondition(
                 what, path, names, atLeast, "Ready", Duration.ofMinutes(10), Duration.ofSeconds(1));
     }
 
-    public static List<Unmet> lacking(InternalOp.AwaitCondition op, List<Doc> items) {
+    public static List<Unmet> lacking(Op.AwaitCondition op, List<Doc> items) {
         var objects = items.stream().collect(Collectors.toMap(Doc::name, d -> d, (a, _) -> a));
         var lacking = new ArrayList<Unmet>();
         for (var name : op.names()) {
@@ -155,7 +154,7 @@ public record Wait(Reach reach) {
         return lacking;
     }
 
-    private static List<Unmet> lackingOfAll(InternalOp.AwaitCondition op, List<Doc> items) {
+    private static List<Unmet> lackingOfAll(Op.AwaitCondition op, List<Doc> items) {
         var staying =
                 items.stream().filter(d -> !Pods.leaving(d) && !Pods.ended(d)).toList();
         var lacking = new ArrayList<Unmet>();

@@ -4,7 +4,6 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.render.KubeRouter;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
@@ -12,6 +11,7 @@ import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +119,7 @@ final class AddonReady extends ApiStep {
         return pods.equals(PoliciesEnforced.PODS) && !KubeRouter.isWanted(fleet);
     }
 
-    private InternalOp.AwaitCondition await(Fleet fleet, OtherNodes others) {
+    private Op.AwaitCondition await(Fleet fleet, OtherNodes others) {
         int count = everywhere ? NodesReady.nodes(fleet.cluster()).size() : 1;
         var what = name
                 + (everywhere ? " is Ready on every node" : " is Ready")

@@ -3,12 +3,12 @@ package io.kha.k8s.internal.cluster;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 
@@ -39,7 +39,7 @@ abstract class AwaitReady extends ApiStep {
         return Decision.change(OPEN, await(fleet));
     }
 
-    final InternalOp.AwaitCondition await(Fleet fleet) {
+    final Op.AwaitCondition await(Fleet fleet) {
         var names = names(fleet);
         var what = objects(names.size()) + (names.size() == 1 ? " is Ready" : " are Ready");
         return Wait.ready(what, path, names, 0);

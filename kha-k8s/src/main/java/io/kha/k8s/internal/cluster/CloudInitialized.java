@@ -6,11 +6,11 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 
@@ -44,8 +44,8 @@ final class CloudInitialized extends ApiStep {
         return Decision.change(OPEN, await(fleet));
     }
 
-    private static InternalOp.AwaitCondition await(Fleet fleet) {
-        return new InternalOp.AwaitCondition(
+    private static Op.AwaitCondition await(Fleet fleet) {
+        return new Op.AwaitCondition(
                 "the cloud controller manager has initialized the nodes",
                 NodesReady.NODES,
                 fleet.answering(NodesReady.nodes(fleet.cluster())).stream()

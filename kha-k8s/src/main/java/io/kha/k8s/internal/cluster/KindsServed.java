@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
@@ -66,7 +65,7 @@ final class KindsServed extends ApiStep {
     }
 
     private List<Op> waits(Stream<Item> items) {
-        return items.<Op>map(item -> new InternalOp.AwaitCondition(
+        return items.<Op>map(item -> new Op.AwaitCondition(
                         "the API serves the kind " + item.kind() + " of " + item.apiVersion(),
                         item.discovery(),
                         List.of(item.kind()),

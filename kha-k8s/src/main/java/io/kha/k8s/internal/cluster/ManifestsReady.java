@@ -6,7 +6,6 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
@@ -39,7 +38,7 @@ final class ManifestsReady extends ApiStep {
     }
 
     /** The wait for an object; empty if it serves as soon as it exists, or is told not to run. */
-    private static Optional<InternalOp.AwaitCondition> await(Item item, Duration limit, Cluster cluster) {
+    private static Optional<Op.AwaitCondition> await(Item item, Duration limit, Cluster cluster) {
         var desired = item.assumed();
         var spec = item.object().at("spec");
         if (desired.passing()

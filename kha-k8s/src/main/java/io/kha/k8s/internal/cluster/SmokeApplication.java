@@ -5,7 +5,6 @@ import io.kha.Host;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.step.Fleet;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -15,6 +14,7 @@ import io.kha.k8s.internal.objects.Desired;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,7 +109,7 @@ public final class SmokeApplication extends ApiStep {
         return Decision.change(OPEN, ops);
     }
 
-    private List<InternalOp.AwaitCondition> waits(Fleet fleet) {
+    private List<Op.AwaitCondition> waits(Fleet fleet) {
         var waits = new ArrayList<>(List.of(Wait.ready("the smoke application is Ready", PODS, List.of(), 1)));
         var masters = fleet.answering(fleet.cluster().masters()).stream().limit(1);
         var workers = fleet.answering(fleet.cluster().workers()).stream().limit(1);
@@ -117,10 +117,10 @@ public final class SmokeApplication extends ApiStep {
         return waits;
     }
 
-    private InternalOp.AwaitCondition answer(Host node) {
+    private Op.AwaitCondition answer(Host node) {
         var address = node.address().contains(":") ? "[" + node.address() + "]" : node.address();
         var url = "http://" + address + ":" + nodePort + "/";
-        return new InternalOp.AwaitCondition(
+        return new Op.AwaitCondition(
                 url + " answers", url, List.of(), 0, "answers", Duration.ofMinutes(1), Duration.ofSeconds(1));
     }
 }

@@ -5,7 +5,6 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.transport.Content;
@@ -136,7 +135,7 @@ public record Desired(String name, String list, String path, String digest, Stri
         for (var object : objects) {
             ops.addAll(operations.apply(object));
             if (!kinds.isEmpty() && object.equals(kinds.getLast())) {
-                ops.add(new InternalOp.AwaitCondition(
+                ops.add(new Op.AwaitCondition(
                         "the API knows the new kinds",
                         object.list(),
                         kinds.stream().map(Desired::id).toList(),

@@ -7,10 +7,10 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import io.kha.internal.objects.Doc;
-import io.kha.internal.step.InternalOp;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.transport.ApiAnswer;
+import io.kha.transport.Op;
 import io.kha.transport.Watch;
 import java.time.Duration;
 import java.util.List;
@@ -83,7 +83,7 @@ class WaitTest {
                         pod("other"),
                         pod("web-5f-x")
                                 .replace("\"labels\"", "\"ownerReferences\":[{\"name\":\"web-5f\"}],\"labels\"")));
-        var op = new InternalOp.AwaitCondition(
+        var op = new Op.AwaitCondition(
                 "rolled out", path, List.of(), 0, "io.kha/RolledOut", Duration.ZERO, Duration.ZERO);
         assertEquals(
                 "shop/web: updatedReplicas is 0 of 1\n  pod web-5f-x: CrashLoopBackOff on w1",
@@ -97,8 +97,7 @@ class WaitTest {
                 "{\"metadata\":{\"continue\":\"more\"},\"items\":[" + pod("a") + "]}",
                 Pods.PATH + "?limit=500&continue=more",
                 ApiDocs.list(pod("b")));
-        var op = new InternalOp.AwaitCondition(
-                "all are Ready", Pods.PATH, List.of(), 1, "Ready", Duration.ZERO, Duration.ZERO);
+        var op = new Op.AwaitCondition("all are Ready", Pods.PATH, List.of(), 1, "Ready", Duration.ZERO, Duration.ZERO);
         assertEquals(
                 "a: not Ready (False); CrashLoopBackOff on w1\nb: not Ready (False); CrashLoopBackOff on w1",
                 new Wait(answering(answers)).carryOut(op, Watch.NONE).err());
@@ -112,8 +111,7 @@ class WaitTest {
         var names = Doc.parse(answers.get(path)).at("items").items().stream()
                 .map(Doc::name)
                 .toList();
-        var op = new InternalOp.AwaitCondition(
-                "all are Ready", path, names, 0, "Ready", Duration.ZERO, Duration.ofMillis(1));
+        var op = new Op.AwaitCondition("all are Ready", path, names, 0, "Ready", Duration.ZERO, Duration.ofMillis(1));
         return new Wait(answering(answers)).carryOut(op, Watch.NONE).err();
     }
 

@@ -13,7 +13,6 @@ import io.kha.Version;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.recipe.workloads.OwnConditions;
-import io.kha.internal.step.InternalOp;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
@@ -151,8 +150,7 @@ class StepsTest {
         var change =
                 assertInstanceOf(Decision.Change.class, schedulerIn("b2", "b2").decide(new ControlPlaneReady()));
         assertEquals("the API still shows the pods from before a restart: kube-scheduler-m2", change.reason());
-        var gone =
-                assertInstanceOf(InternalOp.AwaitCondition.class, change.ops().get(0));
+        var gone = assertInstanceOf(Op.AwaitCondition.class, change.ops().get(0));
         var shown = schedulerIn("b2", "b2").get(new Read.Api(Pods.PATH)).body();
         assertEquals(1, OwnConditions.lacking(gone, shown).orElseThrow().size());
         assertEquals(Optional.of(List.of()), OwnConditions.lacking(gone, shown.replace("of-kube-scheduler-m2", "new")));
@@ -207,8 +205,7 @@ class StepsTest {
                 .there(proxies, ApiDocs.list(ApiDocs.pod("p1", "m1", "kube-proxy", true), pending("p2")));
         var change = assertInstanceOf(Decision.Change.class, given.decide(AddonReady.kubeProxy()));
         assertEquals("p2: not Ready yet; there are 2 of 4", change.reason());
-        var wait =
-                assertInstanceOf(InternalOp.AwaitCondition.class, change.ops().getFirst());
+        var wait = assertInstanceOf(Op.AwaitCondition.class, change.ops().getFirst());
         assertEquals("wait until kube-proxy is Ready on every node", wait.describe());
         assertEquals(proxies, wait.path());
         var all = List.of("m1", "m2", "m3", "w1").stream()
@@ -254,8 +251,7 @@ class StepsTest {
         given.there(proxies, ApiDocs.list(without.toArray(String[]::new)));
         var change = assertInstanceOf(Decision.Change.class, given.decide(AddonReady.kubeProxy()));
         assertEquals("p-m1: not Ready yet", change.reason());
-        var wait =
-                assertInstanceOf(InternalOp.AwaitCondition.class, change.ops().getFirst());
+        var wait = assertInstanceOf(Op.AwaitCondition.class, change.ops().getFirst());
         assertEquals("wait until kube-proxy is Ready on every node of the definition", wait.describe());
         assertEquals(proxies + "&fieldSelector=spec.nodeName!%3Dw2,spec.nodeName!%3Dw9", wait.path());
         assertEquals(4, wait.atLeast());
@@ -275,8 +271,7 @@ class StepsTest {
         var labels = Doc.parse(((Content.Text) roll.body()).text()).at("spec", "template", "metadata", "labels");
         var set = labels.text(DnsSpread.LABEL);
         assertTrue(set.matches("[0-9a-f]{8}-[0-9a-f]{8}"), set);
-        var wait =
-                assertInstanceOf(InternalOp.AwaitCondition.class, change.ops().get(1));
+        var wait = assertInstanceOf(Op.AwaitCondition.class, change.ops().get(1));
         assertEquals(DnsSpread.PODS + ",io.kha/spread-over%3D" + set, wait.path());
         assertEquals(2, wait.atLeast());
         var rule = Doc.parse(((Content.Text) roll.body()).text()).at("spec", "template", "spec", "affinity");

@@ -17,7 +17,6 @@ import io.kha.Secret;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Installed;
 import io.kha.internal.render.Flannel;
-import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.ClusterClient;
 import io.kha.k8s.Examples;
@@ -443,7 +442,7 @@ class KubernetesApiTest {
     void waitsForNodesAndTellsWhatItSawLast() throws Exception {
         Nodes.put(this::done, "n1", "True", "kubelet is posting ready status");
         Nodes.put(this::done, "n2", "False", "cni plugin not initialized");
-        var fails = new InternalOp.AwaitCondition(
+        var fails = new Op.AwaitCondition(
                 "3 nodes are Ready", "/api/v1/nodes", List.of("n1", "n2", "n3"), 0, "Ready", millis(300), millis(100));
         var failed = done(fails);
         assertEquals(137, failed.exit());
@@ -457,7 +456,7 @@ class KubernetesApiTest {
             }
         });
         later.start();
-        var waits = new InternalOp.AwaitCondition(
+        var waits = new Op.AwaitCondition(
                 "2 nodes are Ready", "/api/v1/nodes", List.of("n1", "n2"), 0, "Ready", millis(20_000), millis(50));
         assertTrue(done(waits).ok());
         later.join();
@@ -482,7 +481,7 @@ class KubernetesApiTest {
 
     @Test
     void aWaitEndsAlsoBetweenTwoLooksWhenItIsNeedless() throws Exception {
-        var waits = new InternalOp.AwaitCondition(
+        var waits = new Op.AwaitCondition(
                 "2 nodes are Ready", "/api/v1/nodes", List.of("never"), 0, "Ready", millis(60_000), millis(30_000));
         var began = System.nanoTime();
         var watch = new Watch() {

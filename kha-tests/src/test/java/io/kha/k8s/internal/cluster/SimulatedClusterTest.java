@@ -13,7 +13,6 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.releases.Release;
-import io.kha.internal.step.InternalOp;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Batch;
@@ -42,7 +41,7 @@ class SimulatedClusterTest {
         var worker = fleet.host("w1");
         fleet.failAt(
                 point -> {
-                    if (point.is(InternalOp.AwaitCondition.class)) {
+                    if (point.is(Op.AwaitCondition.class)) {
                         fleet.crash(worker);
                     }
                     return false;

@@ -1,6 +1,4 @@
-package io.kha.internal.step;
-
-import io.kha.transport.Op;
+package io.kha.transport;
 
 /**
  * The state of a command that runs detached from its connection. The host keeps the intent, output and result under the id of the run.

@@ -1,4 +1,4 @@
-package io.kha.internal.step;
+package io.kha.transport;
 
 import java.util.List;
 import java.util.Map;
