@@ -13,7 +13,6 @@ import io.kha.ConfigFile;
 import io.kha.Diagnostic;
 import io.kha.Dns;
 import io.kha.Hardening;
-import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Pool;
@@ -87,21 +86,6 @@ class LostSettingsTest {
         assertEquals(
                 List.of(DROPPED.formatted("ConfigFile.mode")),
                 warnings(cluster(c -> c.system(s -> s.file("/etc/a.conf", file)))));
-    }
-
-    @Test
-    @SuppressWarnings("CheckReturnValue")
-    void aDroppedCopyOfAClusterIsNamed_butNotOneThatIsPlannedLater() {
-        var cluster = cluster(_ -> {});
-        var later = cluster.with(c -> c.addWorkers("10.0.0.2"));
-        var _ = cluster.with(c -> c.addWorkers("10.0.0.3"));
-        assertThrows(InvalidClusterException.class, () -> cluster.with(c -> c.kubernetes("x")));
-        assertEquals(List.of(), warnings(cluster));
-
-        cluster.with(c -> c.addWorkers("10.0.0.4"));
-        assertEquals(
-                List.of("the result of Cluster.with is dropped, so this plan lacks that change"), warnings(cluster));
-        assertEquals(List.of(), warnings(later));
     }
 
     @Test

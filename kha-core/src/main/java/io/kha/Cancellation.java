@@ -1,7 +1,6 @@
 package io.kha;
 
 import io.kha.internal.util.CheckReturnValue;
-import io.kha.internal.util.DroppedResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +40,6 @@ public final class Cancellation {
      */
     @CheckReturnValue
     public Cancellation orAfter(Duration limit) {
-        DroppedResult.refuse("cancellation = cancellation.orAfter(limit)");
         return new Cancellation(window, this, Objects.requireNonNull(limit, "limit"));
     }
 

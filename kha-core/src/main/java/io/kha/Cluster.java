@@ -8,7 +8,6 @@ import io.kha.internal.model.HostMoves;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Diagnostics;
-import io.kha.internal.util.DroppedResult;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
@@ -19,8 +18,6 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -40,9 +37,6 @@ public final class Cluster implements JsonDocument {
 
     /** The warnings of calls that have replaced a list or a section of the builder; see {@link LostSettings}. */
     final List<Diagnostic> replacing;
-
-    /** The calls of {@link #with} on this cluster whose results a program has dropped. */
-    final Set<String> droppedCopies = ConcurrentHashMap.newKeySet();
 
     private final @Nullable BuiltWith builtWith; // null for a definition alone
     final Function<BuiltWith, Cluster> asBuilt = built -> new Cluster(this, built, Cluster.this.replacing);
@@ -94,7 +88,6 @@ public final class Cluster implements JsonDocument {
     @CheckReturnValue
     public Cluster with(Consumer<? super Builder> settings) {
         var built = Given.changed(new Builder(draft), settings).build(wording);
-        DroppedResult.call().ifPresent(droppedCopies::add);
         // The copy still knows the names of its secrets, whether its definition was trusted, and what it was built
         // with.
         var copy = new Cluster(built.draft, built.warnings, Map.of(), wording, sources.afterChange());

@@ -37,13 +37,7 @@ final class LostSettings {
         var replaced = within(cluster.draft)
                 .flatMap(calls -> calls.replacing().stream())
                 .map(call -> replacedList(cluster.name(), call));
-        var copies = cluster.droppedCopies.stream()
-                .sorted()
-                .map(call -> Diagnostic.warning(
-                        cluster.name(),
-                        "the result of " + call + " is dropped, so this plan lacks that change",
-                        "write cluster = cluster.with(..), because clusters are immutable"));
-        var warnings = Stream.of(copies, dropped, cluster.replacing.stream(), replaced)
+        var warnings = Stream.of(dropped, cluster.replacing.stream(), replaced)
                 .flatMap(each -> each)
                 .distinct()
                 .toList();

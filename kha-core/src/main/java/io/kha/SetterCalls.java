@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.util.DroppedResult;
 import io.kha.internal.util.Lists;
 import java.lang.StackWalker.StackFrame;
 import java.util.HashSet;
@@ -36,11 +35,15 @@ record SetterCalls(Map<String, Boolean> family, Set<String> own, List<String> re
                         } else if (caller != SetterCalls.class && caller.getClassLoader() != null) { // not the JDK's
                             return caller.getName().startsWith("io.kha.")
                                     ? Optional.empty()
-                                    : Optional.of(setter + " at " + DroppedResult.place(frame));
+                                    : Optional.of(setter + " at " + place(frame));
                         }
                     }
                     return Optional.empty();
                 });
+    }
+
+    private static String place(StackFrame frame) {
+        return (frame.getFileName() == null ? frame.getClassName() : frame.getFileName()) + ":" + frame.getLineNumber();
     }
 
     /** Returns the calls of the value that a further call has made, given the fields before and after it. */

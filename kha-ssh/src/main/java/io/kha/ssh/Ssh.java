@@ -14,7 +14,6 @@ import io.kha.internal.shell.BackgroundThreads;
 import io.kha.internal.shell.Elevation;
 import io.kha.internal.shell.ShellConnection;
 import io.kha.internal.util.CheckReturnValue;
-import io.kha.internal.util.DroppedResult;
 import io.kha.internal.util.Home;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Patience;
@@ -266,7 +265,6 @@ public final class Ssh implements Transport {
 
     /** Looks for host keys in these files instead of OpenSSH's. A file that is not there is empty. After {@link #config}, they go before those that it names. */
     public Ssh knownHosts(Path... files) {
-        DroppedResult.refuse("ssh = ssh.knownHosts(..)");
         return with(s -> {
             s.knownHosts = Stream.of(files).map(Home::expanded).toList();
             s.knownHostsGiven = true;
@@ -280,7 +278,6 @@ public final class Ssh implements Transport {
      * asked for first, then ECDSA, then RSA.
      */
     public Ssh pin(String fingerprint) {
-        DroppedResult.refuse("ssh = ssh.pin(..)");
         return with(s -> s.pins = s.pins.with(fingerprint));
     }
 
@@ -290,7 +287,6 @@ public final class Ssh implements Transport {
      * lower case.
      */
     public Ssh pin(String address, String fingerprint) {
-        DroppedResult.refuse("ssh = ssh.pin(..)");
         return with(s -> s.pins = s.pins.with(address, fingerprint));
     }
 
