@@ -111,6 +111,8 @@ class CorrectedMistakesTest {
             workers: [10.0.0.21, 10.0.0.21]                              | workers: [10.0.0.21]
             workers: ["10.0.0.[21:23]", 10.0.0.11]                       | workers: ["10.0.0.[21:23]"]
             workers: 10.0.0.21                                           | workers: [10.0.0.21]
+            addons: {keep: [a], install: [{name: a, chart: c, repository: "https://a.org", version: 1.0.0}]} ## downloads: {} | addons: {install: [{name: a, chart: c, repository: "https://a.org", version: 1.0.0}]} ## downloads: {}
+            pools: [{name: masters, hosts: [10.0.0.11], labels: {a: b}}] | pools: [{name: masters, labels: {a: b}}]
             workers: no                                                  |
             workers: [10.0.0.21/24]                                      | workers: [10.0.0.21]
             workers: ["10.0.0.21:2222"]                                  | workers: [{address: 10.0.0.21, port: 2222}]
@@ -262,6 +264,52 @@ class CorrectedMistakesTest {
         var json = problems(with(mistake)).getFirst().toJson();
         assertTrue(json.contains("write each entry as"), json);
         assertFalse(json.contains("hunter2"), json);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kubeadm: {encryptionKeys: hunter2hunter2hunter2hunter2hunter2hunter2A=}",
+                "addons: {install: [{name: a, chart: c, repository: 'https://a.org', version: 1.0.0, secretValue: a=hunter2}]}"
+            })
+    void aSecretInPlaceOfAListOrAMappingIsNotRepeated(String mistake) {
+        var json = problems(with(mistake)).getFirst().toJson();
+        assertTrue(json.contains("the value is not a "), json);
+        assertFalse(json.contains("hunter2"), json);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            addons: {keep: [db], purge: [db]}                                   | remove its name from keep
+            kubernetes: 1.14.10 ## pools: [{name: a, hosts: [10.0.0.21]}]       | remove the setting, and use kubectl label
+            pools: [{name: masters, hosts: [10.0.0.21]}]                        | remove the hosts
+            pools: [{name: a, hosts: [{name: w, address: 10.0.0.21}]}] ## leaving: [{name: w, address: 10.0.0.22}] | remove the host from its pool
+            kubernetes: 1.14.10 ## kubeadm: {encryptSecrets: true}              | remove the setting
+            kubernetes: 1.24.17 ## hardening: cis                               | remove hardening
+            hardening: cis ## etcd: {clientPort: 379}                           | remove hardening
+            hardening: cis ## kubeadm: {extraArgs: {apiserver: {admission-control-config-file: /a}}} | remove the flag
+            endpoint: {vip: 10.0.0.10}                                          | remove the endpoint
+            kubeadm: {kubelet: {fieldOfALaterRelease: true}}                    | correct or remove the field
+            ourBigOnes: [10.0.0.21]                                             | remove the key
+            workers: [{address: 10.0.0.21, user: ops}]                          | use ssh.user
+            pools: [{name: a, hosts: [10.0.0.21], mastersRunPods: true}]        | move mastersRunPods to the top level
+            """)
+    void whatCouldDropHostsOrAProtectionIsLeftToAPerson(String mistake, String remedy) {
+        var all = problems(with(mistake));
+        var problem = all.stream()
+                .filter(it -> it.remedy().contains(remedy))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(all));
+        assertEquals(List.of(), edits(problem).toList());
+    }
+
+    /** The cluster's list lacks an item that cannot be read, so its later indexes are not those of the text. */
+    @Test
+    void anUnreadableItemDoesNotShiftAnEditToAnotherHost() {
+        var problems = problems(with("workers: [{name: x}, 10.0.0.21, 10.0.0.11]"));
+        assertEquals(
+                List.of(),
+                problems.stream().filter(it -> it.where().equals("workers[1]")).toList());
     }
 
     @Test

@@ -84,7 +84,8 @@ final class AddonCheck implements Check {
                         "addons.keep",
                         Shown.quoted(name)
                                 + " cannot be listed in keep, because the definition also installs or purges it",
-                        KeyEdits.remove("its name from keep", "addons.keep." + name));
+                        KeyEdits.remove("its name from keep", "addons.keep." + name)
+                                .byHandIf(draft.addons().purged().contains(name)));
             }
         }
         helm(draft, all.values().stream().anyMatch(Chart.class::isInstance), findings);

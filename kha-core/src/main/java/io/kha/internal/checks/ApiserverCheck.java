@@ -8,6 +8,7 @@ import io.kha.Secret;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Shown;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +50,7 @@ final class ApiserverCheck implements Check {
 
     static void offered(String where, Draft draft, Findings findings) {
         if (VersionCheck.lacks(draft, Release::isMaintained)) {
-            findings.error(where, "the setting needs Kubernetes 1.15 or later", KeyEdits.remove("the setting"));
+            findings.error(where, "the setting needs Kubernetes 1.15 or later", Remedies.manual("remove the setting"));
         }
     }
 

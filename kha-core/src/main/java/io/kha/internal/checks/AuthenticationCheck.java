@@ -74,8 +74,7 @@ final class AuthenticationCheck implements Check {
             findings.error(
                     CONFIG,
                     "the setting needs Kubernetes 1.30 or later",
-                    KeyEdits.remove("the setting")
-                            .and(Remedies.manual(", and use " + OIDC + ", which supports one issuer")));
+                    Remedies.manual("remove the setting, and use " + OIDC + ", which supports one issuer"));
             return;
         }
         ApiserverCheck.replaces(CONFIG, "authentication-config", kubeadm, findings);
@@ -86,8 +85,7 @@ final class AuthenticationCheck implements Check {
                     CONFIG,
                     "the apiserver does not accept an authentication configuration together with " + OIDC
                             + " or flags oidc-*",
-                    KeyEdits.remove("the OIDC settings", OIDC)
-                            .and(Remedies.manual(", and put the issuer into the configuration's list jwt")));
+                    Remedies.manual("remove the OIDC settings, and put the issuer into the configuration's list jwt"));
         }
         GivenDocuments.configuration(
                         CONFIG,

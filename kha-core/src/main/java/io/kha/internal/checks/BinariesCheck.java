@@ -51,7 +51,7 @@ final class BinariesCheck implements Check {
             findings.error(
                     "binaries.dnsImage",
                     "a DNS image is set, but the cluster's DNS is turned off",
-                    KeyEdits.remove("dnsImage or withoutDns"));
+                    Remedies.manual("remove dnsImage or withoutDns"));
         }
         packages(binaries.packages(), draft, findings);
         binaries.flanneld().ifPresent(version -> flanneld(version, draft, findings));

@@ -33,7 +33,7 @@ final class HardeningCheck implements Check {
             findings.error(
                     WHERE,
                     "hardening needs Kubernetes 1.25 or later, for the pod security standards",
-                    Remedies.either("upgrade the cluster first", KeyEdits.remove("hardening")));
+                    Remedies.either("upgrade the cluster first", Remedies.manual("remove hardening")));
         }
         if (draft.binaries() != null && draft.binaries().isPlainHttp()) {
             findings.error(
@@ -45,7 +45,7 @@ final class HardeningCheck implements Check {
             findings.error(
                     WHERE,
                     "with kubeadm.certificatesDir the apiserver would not see the audit policy",
-                    KeyEdits.remove("certificatesDir or hardening", "kubeadm.certificatesDir"));
+                    Remedies.manual("remove certificatesDir or hardening"));
         }
         podSecurity(hardening, findings);
         admission(draft, findings);
@@ -83,8 +83,7 @@ final class HardeningCheck implements Check {
             findings.error(
                     "kubeadm.extraArgs.apiserver",
                     "hardening sets the flag " + flag + " for its pod security standard",
-                    KeyEdits.remove("the flag", "kubeadm.extraArgs.apiserver." + flag)
-                            .and(Remedies.manual(", and give the file's text as kubeadm.admissionConfig")));
+                    Remedies.manual("remove the flag, and give the file's text as kubeadm.admissionConfig"));
         }
         for (var plugin : PodSecurity.given(draft).path("plugins")) {
             if (asText(plugin.path("name")).equals(PodSecurity.PLUGIN)) {
@@ -127,7 +126,7 @@ final class HardeningCheck implements Check {
             findings.error(
                     "etcd",
                     "with the definition's `hardening` setting, etcd does not run as root, and cannot listen on a port below 1024",
-                    Remedies.either("use other ports", KeyEdits.remove("hardening", WHERE)));
+                    Remedies.either("use other ports", Remedies.manual("remove hardening")));
         }
     }
 

@@ -56,8 +56,7 @@ public record KubeletFieldsCheck(Findings findings) {
         }
         var otherwise = name.matches("extraArgs|flags|.*-.*")
                 ? Remedies.of("put kubelet flags under kubeadm.extraArgs.kubelet, or under kubeletArgs in a pool")
-                : KeyEdits.remove("")
-                        .as("correct or remove the field, unless it was added after Kubernetes "
+                : Remedies.manual("correct or remove the field, unless it was added after Kubernetes "
                                 + KubeletFields.RELEASE);
         findings.warning(
                 where,

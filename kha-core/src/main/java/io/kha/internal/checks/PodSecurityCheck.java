@@ -39,7 +39,7 @@ final class PodSecurityCheck {
                 findings.error(
                         where,
                         "the pod security standards need Kubernetes 1.25 or later",
-                        Remedies.either("upgrade the cluster first", KeyEdits.remove("podSecurity")));
+                        Remedies.either("upgrade the cluster first", Remedies.manual("remove podSecurity")));
             }
             var namespace = "the namespace " + Shown.plain(addon.namespace());
             for (var other : addons.values()) {

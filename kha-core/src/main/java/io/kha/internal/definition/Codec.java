@@ -19,6 +19,11 @@ interface Codec<T> {
     /** Returns the JSON Schema of the values that {@link #read} accepts. */
     Map<String, Object> schema();
 
+    /** Whether the values are secret, so that no message may repeat what stands in their place. */
+    default boolean isSecret() {
+        return false;
+    }
+
     /** Returns the mappings that the values are or contain. */
     default List<Section<?, ?>> sections() {
         return List.of();

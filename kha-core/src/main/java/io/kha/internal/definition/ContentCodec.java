@@ -119,6 +119,11 @@ record ContentCodec<T>(
         return Optional.empty();
     }
 
+    @Override
+    public boolean isSecret() {
+        return secret;
+    }
+
     /** A file is remembered by its absolute path, because the written definition may go to any folder. */
     private T remembered(T content, Value setting, String kind, Value source, ReadContext context) {
         var name = kind.equals("file")

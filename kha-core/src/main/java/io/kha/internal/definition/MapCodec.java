@@ -32,8 +32,8 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
         if (!(given instanceof Value.Fields mapping)) {
             context.error(
                     given,
-                    ValueNames.what(given) + " is not a mapping",
-                    remedy(given, value instanceof ContentCodec<?> it && it.secret()));
+                    (value.isSecret() ? "the value" : ValueNames.what(given)) + " is not a mapping",
+                    remedy(given, value.isSecret()));
             return Optional.empty();
         }
         var read = new LinkedHashMap<String, T>();

@@ -86,7 +86,7 @@ final class UnknownKeys {
                 value.position(),
                 given.where(),
                 "unknown key " + Shown.quoted(name),
-                remedies.isEmpty() ? KeyEdits.remove(general, path) : remedies);
+                remedies.isEmpty() ? removal(general, value) : remedies);
         return remedies.isEmpty();
     }
 
@@ -141,7 +141,12 @@ final class UnknownKeys {
                 : Optional.of(move(path, near.getFirst(), name)
                         .when(near.size() == 1)
                         .as("move " + name + " under " + String.join(" or ", near) + " if it is meant for that section")
-                        .or("or ", KeyEdits.remove("the key", path)));
+                        .or("or ", removal("the key", Objects.requireNonNull(given.fields().get(name)))));
+    }
+
+    /** No edit removes a list or a mapping, which may be hosts or keys under a wrong name. */
+    private static Remedies removal(String words, Value value) {
+        return KeyEdits.remove(words, Shown.plain(value.where())).byHandIf(!(value instanceof Value.Scalar));
     }
 
     /** There is no edit if the key belongs into an item of a list, which only the author can choose. */

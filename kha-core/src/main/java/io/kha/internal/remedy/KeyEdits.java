@@ -55,9 +55,11 @@ public final class KeyEdits {
                 "write " + name, Action.of(Action.EDIT, "rename-key", List.of(), Map.of("path", path, "name", name)));
     }
 
-    /** Without words: moves a key into the mapping at another path. */
+    /** Without words: moves a key into the mapping at another path. No edit takes it out of a host, pool or add-on: it would apply to all. */
     public static Remedies move(String path, String to) {
-        return Remedies.of(Action.of(Action.EDIT, "move-key", List.of(), Map.of("path", path, "to", to)));
+        var item = path.substring(0, path.lastIndexOf(']') + 1);
+        return Remedies.of(Action.of(Action.EDIT, "move-key", List.of(), Map.of("path", path, "to", to)))
+                .byHandIf(!to.startsWith(item));
     }
 
     /** Replaces {@link #HERE} in an action's path, and spells a component as a definition does. */

@@ -151,6 +151,11 @@ public final class Remedies {
         return condition ? this : NONE;
     }
 
+    /** Keeps the words, but leaves the edits to a person if they would be a guess, or could drop hosts, data or a protection. */
+    public Remedies byHandIf(boolean risky) {
+        return mapped(it -> risky && it.kind().equals(Fix.Action.EDIT) ? Actions.manual("manual") : it);
+    }
+
     /** Gives all actions so far these hosts: a host, a name, a collection of either, or names to addresses. */
     public Remedies on(Object hosts) {
         return mapped(it -> Actions.on(it, hosts));
