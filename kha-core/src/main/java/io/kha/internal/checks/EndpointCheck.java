@@ -96,7 +96,8 @@ final class EndpointCheck implements Check {
             findings.warning(
                     "endpoint",
                     "a VIP has no second master to move to",
-                    Remedies.either("define three masters", Remedies.manual("remove the endpoint before the first apply")));
+                    Remedies.either(
+                            "define three masters", Remedies.manual("remove the endpoint before the first apply")));
         }
     }
 

@@ -92,7 +92,8 @@ final class FilesCheck implements Check {
                 findings.error(
                         where,
                         "a drop-in of containerd goes to all nodes",
-                        KeyEdits.remove("mastersOnly", where + ".mastersOnly").byHandIf(file.content() instanceof Content.Hidden));
+                        KeyEdits.remove("mastersOnly", where + ".mastersOnly")
+                                .byHandIf(file.content() instanceof Content.Hidden));
             } else if ((TAKEN.matcher(path).matches() && !isBesideKeys(path, file, draft))
                     || path.startsWith(draft.etcd().dataDir() + "/")
                     || path.startsWith(draft.kubeadm().certificatesDir().orElse("-") + "/")) {

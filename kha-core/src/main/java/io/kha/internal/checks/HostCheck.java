@@ -161,7 +161,8 @@ final class HostCheck implements Check {
                         Shown.plain(named.host().name())
                                 + " is listed in `leaving` for removal from the cluster, but is still in "
                                 + sameName.where(),
-                        KeyEdits.remove("the host from its pool too", sameName.where()).byHandIf(!sameName.equals(sameAddress)));
+                        KeyEdits.remove("the host from its pool too", sameName.where())
+                                .byHandIf(!sameName.equals(sameAddress)));
             } else if (sameAddress != null && named.role() == Role.LEAVING && sameAddress.role() != Role.LEAVING) {
                 findings.error(
                         named.where(),

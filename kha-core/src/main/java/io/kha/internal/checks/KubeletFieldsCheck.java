@@ -56,8 +56,8 @@ public record KubeletFieldsCheck(Findings findings) {
         }
         var otherwise = name.matches("extraArgs|flags|.*-.*")
                 ? Remedies.of("put kubelet flags under kubeadm.extraArgs.kubelet, or under kubeletArgs in a pool")
-                : Remedies.manual("correct or remove the field, unless it was added after Kubernetes "
-                                + KubeletFields.RELEASE);
+                : Remedies.manual(
+                        "correct or remove the field, unless it was added after Kubernetes " + KubeletFields.RELEASE);
         findings.warning(
                 where,
                 "unknown kubelet field " + Shown.quoted(name) + ". The kubelet will ignore it, or fail to start",

@@ -77,19 +77,23 @@ final class PoolCheck implements Check {
                     .forEach(setting -> findings.error(
                             setting,
                             "kha does not manage the labels and taints of nodes before Kubernetes 1.15",
-                            KeyEdits.remove("the setting").byHandIf(setting.equals("pools"))
+                            KeyEdits.remove("the setting")
+                                    .byHandIf(setting.equals("pools"))
                                     .and(Remedies.manual(
                                             ", and use kubectl label and kubectl taint after the apply"))));
         }
         dns(draft, findings);
     }
 
-    private static void hosts(String where, Pool pool, List<Host> hosts, List<Host> listed, Map<Host, String> places, Findings findings) {
+    private static void hosts(
+            String where, Pool pool, List<Host> hosts, List<Host> listed, Map<Host, String> places, Findings findings) {
         if (pool.isMasters() && !hosts.isEmpty()) {
             findings.error(
                     where,
                     "the pool named masters cannot list hosts, because it contains every master that is in no other pool",
-                    Remedies.either(KeyEdits.remove("the hosts").byHandIf(!listed.containsAll(hosts)), "give the pool another name"));
+                    Remedies.either(
+                            KeyEdits.remove("the hosts").byHandIf(!listed.containsAll(hosts)),
+                            "give the pool another name"));
         }
         for (int i = 0; i < hosts.size(); i++) {
             var other = places.putIfAbsent(hosts.get(i), pool.name());

@@ -18,7 +18,10 @@ record ListCodec<T>(Codec<T> item) implements Codec<List<T>> {
             return Optional.of(List.of()); // all items may be commented out
         }
         if (item.isSecret() && value instanceof Value.Scalar && !Meant.declines(value)) {
-            context.error(value, "the value is not a list", "write [{file: PATH}], or [{env: NAME}] for an environment variable");
+            context.error(
+                    value,
+                    "the value is not a list",
+                    "write [{file: PATH}], or [{env: NAME}] for an environment variable");
             return Optional.empty();
         }
         if (!(value instanceof Value.Items list)) {

@@ -141,7 +141,11 @@ final class UnknownKeys {
                 : Optional.of(move(path, near.getFirst(), name)
                         .when(near.size() == 1)
                         .as("move " + name + " under " + String.join(" or ", near) + " if it is meant for that section")
-                        .or("or ", removal("the key", Objects.requireNonNull(given.fields().get(name)))));
+                        .or(
+                                "or ",
+                                removal(
+                                        "the key",
+                                        Objects.requireNonNull(given.fields().get(name)))));
     }
 
     /** No edit removes a list or a mapping, which may be hosts or keys under a wrong name. */

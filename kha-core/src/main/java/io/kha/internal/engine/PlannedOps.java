@@ -63,7 +63,8 @@ final class PlannedOps {
 
     /** A gate as saved plans have it: {@code kha-gate SETTING INDEX DIGEST [NODE]}. The digest binds the plan to the gate's text. */
     private static List<String> words(Op.AwaitGate wait) {
-        var words = List.of("kha-gate", GateCall.setting(wait), String.valueOf(wait.index()), GateCall.digest(wait));
+        var words = List.of(
+                GateCall.SAVED_NAME, GateCall.setting(wait), String.valueOf(wait.index()), GateCall.digest(wait));
         return wait.node().map(node -> Lists.with(words, node.name())).orElse(words);
     }
 

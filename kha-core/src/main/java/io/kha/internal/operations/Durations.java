@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.Fleet;
+import io.kha.internal.step.GateCall;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Resources;
 import java.util.ArrayList;
@@ -154,7 +155,8 @@ final class Durations {
             return "kubeadm-" + argv.get(1);
         }
         return switch (op.kind()) {
-            case "await" -> op.with().getOrDefault("condition", "").startsWith("'kha-gate' ") ? "gate" : WAIT;
+            case "await" ->
+                op.with().getOrDefault("condition", "").startsWith("'" + GateCall.SAVED_NAME + "' ") ? "gate" : WAIT;
             case "condition" -> WAIT;
             case "write", "images" -> op.size() >= MB ? UPLOAD : op.kind();
             default -> op.kind();

@@ -3,6 +3,8 @@ package io.kha.internal.step;
 import io.kha.Cluster;
 import io.kha.Gate;
 import io.kha.Host;
+import io.kha.internal.util.Fingerprints;
+import io.kha.internal.util.SecretRule;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.util.List;
@@ -11,6 +13,9 @@ import java.util.stream.IntStream;
 
 /** Makes and inspects the operations that wait for the definition's gates. */
 public final class GateCall {
+    /** The first word of a gate's condition in saved plans. */
+    public static final String SAVED_NAME = "kha-gate";
+
     private GateCall() {}
 
     /**
@@ -35,9 +40,11 @@ public final class GateCall {
         return !ops.isEmpty() && ops.getFirst() instanceof Op.AwaitGate wait && wait.afterReturn();
     }
 
-    /** The digest of the gate's command or Job. */
+    /** The digest of the gate's command or Job. Saved plans and logs show it, so a text with a secret gets a slow fingerprint. */
     public static String digest(Op.AwaitGate wait) {
-        return Content.of(wait.gate().text()).sha256();
+        var text = wait.gate().text();
+        var plain = Content.of(text).sha256();
+        return SecretRule.inText(text).isEmpty() ? plain : Fingerprints.of(plain, SAVED_NAME);
     }
 
     /** The key of the definition that lists the gate. */

@@ -44,6 +44,19 @@ class SavedFormsTest {
     }
 
     @Test
+    void aSavedGateIsBoundToItsSecretWithoutAPlainDigest() {
+        var text = "check --password hunter2";
+        assertFalse(savedGate(text).contains(Content.of(text).sha256().substring(0, 10)));
+        assertFalse(savedGate(text).contains("hunter2"));
+        assertNotEquals(savedGate(text), savedGate(text + "2"));
+    }
+
+    private static String savedGate(String command) {
+        return PlannedOps.of(new Op.AwaitGate(Gate.command(command), true, 0, Optional.empty()))
+                .toString();
+    }
+
+    @Test
     void aCommandIsNeitherGateNorNoteWhateverItsWords() {
         var gate = List.of("kha-gate", "maintenance.afterReturn", "0", "digest");
         assertFalse(GateCall.is(new Op.Await("it holds", gate, SECOND, SECOND)));

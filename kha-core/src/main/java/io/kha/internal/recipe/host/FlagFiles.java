@@ -56,7 +56,8 @@ public final class FlagFiles {
 
         /** Whether Secrets could not be read without the flag, or a check of access would be off. */
         boolean protects() {
-            return flag.matches("(encryption|authentication|authorization|admission|audit)-.*|.*(-ca-?file|-authority)");
+            return flag.matches(
+                    "(encryption|authentication|authorization|admission|audit)-.*|.*(-ca-?file|-authority)");
         }
 
         String words() {
@@ -127,7 +128,8 @@ public final class FlagFiles {
                         file.words() + ", but the host has no " + (path.equals(file.path()) ? "such file" : path),
                         Remedies.either(
                                 "put the file on the host",
-                                KeyEdits.remove("the flag from the definition", file.key(fleet.cluster())).byHandIf(file.protects()))));
+                                KeyEdits.remove("the flag from the definition", file.key(fleet.cluster()))
+                                        .byHandIf(file.protects()))));
             }
         }
         return problems;
