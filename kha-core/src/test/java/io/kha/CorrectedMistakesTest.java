@@ -312,6 +312,26 @@ class CorrectedMistakesTest {
                 problems.stream().filter(it -> it.where().equals("workers[1]")).toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "images: {login: {a.org: 'ops:hunter2'}}",
+                "images: {login: [a.org=ops:hunter2]}",
+                "images: {mirror: {a.org: 'ops:hunter2@b.org'}}",
+                "system: {proxy: 'http://ops:hunter2@a.org:3128'}",
+                "downloads: {mirror: 'https://a.org/?token=hunter2'}",
+                "kubeadm: {certSans: 'https://ops:hunter2@a.org'}",
+                "kubeadm: {extraArgs: {apiserver: '--v=2 --oidc-client-secret=hunter2'}}",
+                "addons: {install: [{name: a, chart: c, repository: 'https://a.org', version: 1.0.0, values: [auth.password=hunter2]}]}"
+            })
+    void noRemedyHasAMisplacedSecret(String mistake) {
+        var remedies = problems(with(mistake)).getFirst().remedies().stream()
+                .map(fix -> fix.text() + fix.actions())
+                .toList()
+                .toString();
+        assertFalse(remedies.contains("hunter2"), remedies);
+    }
+
     @Test
     void jsonStaysJson() {
         var json = Definition.toJson(Definition.parse(LARGE));

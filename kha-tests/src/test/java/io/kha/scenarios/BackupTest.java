@@ -13,6 +13,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Diagnostic;
 import io.kha.Endpoint;
+import io.kha.Fix;
 import io.kha.Host;
 import io.kha.Hosts;
 import io.kha.Kha;
@@ -184,6 +185,16 @@ class BackupTest {
                         .map(Diagnostic::what)
                         .toList(),
                 "the backup brings the keys");
+    }
+
+    @Test
+    void noEditRemovesTheFlagOfTheKeysBecauseAHostLacksTheirFile() {
+        bareHosts();
+        var removal = kha.plan(cluster).errors().getFirst().remedies().getLast();
+        assertEquals("or remove the flag from the definition", removal.text());
+        assertEquals(
+                List.of(Fix.Action.MANUAL),
+                removal.actions().stream().map(Fix.Action::kind).toList());
     }
 
     @Test

@@ -33,7 +33,7 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
             context.error(
                     given,
                     (value.isSecret() ? "the value" : ValueNames.what(given)) + " is not a mapping",
-                    remedy(given, value.isSecret()));
+                    remedy(given, mayHaveSecrets()));
             return Optional.empty();
         }
         var read = new LinkedHashMap<String, T>();
@@ -41,6 +41,13 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
                 .forEach((name, each) ->
                         value.read(each, sample.apply(name), context).ifPresent(it -> read.put(name, it)));
         return Optional.of(read);
+    }
+
+    private boolean mayHaveSecrets() {
+        return value.isSecret()
+                || value.sections().stream()
+                        .flatMap(section -> section.keys().stream())
+                        .anyMatch(key -> key.codec().isSecret());
     }
 
     /** The remedy for a mapping whose keys the author chooses. People write flags as on a command line. It repeats no secret. */
