@@ -324,12 +324,9 @@ class CorrectedMistakesTest {
                 "kubeadm: {extraArgs: {apiserver: '--v=2 --oidc-client-secret=hunter2'}}",
                 "addons: {install: [{name: a, chart: c, repository: 'https://a.org', version: 1.0.0, values: [auth.password=hunter2]}]}"
             })
-    void noRemedyHasAMisplacedSecret(String mistake) {
-        var remedies = problems(with(mistake)).getFirst().remedies().stream()
-                .map(fix -> fix.text() + fix.actions())
-                .toList()
-                .toString();
-        assertFalse(remedies.contains("hunter2"), remedies);
+    void noDiagnosticHasAMisplacedSecret(String mistake) {
+        var json = problems(with(mistake)).getFirst().toJson();
+        assertFalse(json.contains("hunter2"), json);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.Logins;
 import io.kha.internal.util.NameForms;
+import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ final class DownloadCheck implements Check {
         } else if (!NameForms.web(address)) {
             findings.error(
                     where,
-                    Shown.quoted(address) + " is not an http or https address without a query",
+                    Shown.quoted(SecretRule.masked(address)) + " is not an http or https address without a query",
                     Corrections.web(where, address));
         }
     }

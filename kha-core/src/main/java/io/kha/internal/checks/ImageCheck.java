@@ -6,6 +6,7 @@ import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.NameForms;
+import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YesNo;
 import io.kha.transport.Engine;
@@ -84,7 +85,7 @@ final class ImageCheck implements Check {
             } else if (!NameForms.web(address)) {
                 findings.error(
                         where,
-                        Shown.quoted(address) + " is not an http or https address without a query",
+                        Shown.quoted(SecretRule.masked(address)) + " is not an http or https address without a query",
                         Corrections.web(
                                 addresses.size() == 1 ? path : path + "[" + addresses.indexOf(address) + "]", address));
             } else if (docker.isPresent() && address.indexOf('/', address.indexOf("//") + 2) > 0) {

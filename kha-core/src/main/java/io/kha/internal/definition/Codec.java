@@ -24,6 +24,14 @@ interface Codec<T> {
         return false;
     }
 
+    /** Whether the values are secret, or mappings with a secret. */
+    default boolean mayHaveSecrets() {
+        return isSecret()
+                || sections().stream()
+                        .flatMap(section -> section.keys().stream())
+                        .anyMatch(key -> key.codec().isSecret());
+    }
+
     /** Returns the mappings that the values are or contain. */
     default List<Section<?, ?>> sections() {
         return List.of();

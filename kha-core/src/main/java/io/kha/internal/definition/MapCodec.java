@@ -32,8 +32,8 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
         if (!(given instanceof Value.Fields mapping)) {
             context.error(
                     given,
-                    (value.isSecret() ? "the value" : ValueNames.what(given)) + " is not a mapping",
-                    remedy(given, mayHaveSecrets()));
+                    (value.mayHaveSecrets() ? "the value" : ValueNames.what(given)) + " is not a mapping",
+                    remedy(given, value.mayHaveSecrets()));
             return Optional.empty();
         }
         var read = new LinkedHashMap<String, T>();
@@ -41,13 +41,6 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
                 .forEach((name, each) ->
                         value.read(each, sample.apply(name), context).ifPresent(it -> read.put(name, it)));
         return Optional.of(read);
-    }
-
-    private boolean mayHaveSecrets() {
-        return value.isSecret()
-                || value.sections().stream()
-                        .flatMap(section -> section.keys().stream())
-                        .anyMatch(key -> key.codec().isSecret());
     }
 
     /** The remedy for a mapping whose keys the author chooses. People write flags as on a command line. It repeats no secret. */

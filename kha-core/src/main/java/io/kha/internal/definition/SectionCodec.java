@@ -30,7 +30,8 @@ record SectionCodec<T>(Section<T, T> section, boolean brief) implements Codec<T>
         }
         context.error(
                 value,
-                ValueNames.what(value) + " is not a mapping",
+                (mayHaveSecrets() && Meant.text(value).contains(":") ? "the value" : ValueNames.what(value))
+                        + " is not a mapping",
                 ForeignKeys.ofValue(value).orElseGet(() -> remedy(value, example)));
         return Optional.empty();
     }

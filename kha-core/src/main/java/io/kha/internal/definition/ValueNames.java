@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
 import java.util.List;
 
@@ -22,7 +23,8 @@ final class ValueNames {
     static String what(Value value) {
         return switch (value) {
             case Value.Scalar scalar when scalar.isEmpty() -> "nothing";
-            case Value.Scalar scalar -> isPem(scalar.text()) ? "a certificate or key" : Shown.quoted(scalar.text());
+            case Value.Scalar scalar ->
+                isPem(scalar.text()) ? "a certificate or key" : Shown.quoted(SecretRule.masked(scalar.text()));
             case Value.Items _ -> "a list";
             case Value.Fields _ -> "a mapping";
         };

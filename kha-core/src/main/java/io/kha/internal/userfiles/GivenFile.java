@@ -1,6 +1,7 @@
 package io.kha.internal.userfiles;
 
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.SecretRule;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ public record GivenFile(byte[] bytes, String trouble) {
                     ? new GivenFile(new byte[0], "file is larger than " + (limit >> 20) + " MiB: " + path)
                     : new GivenFile(bytes, "");
         } catch (NoSuchFileException _) {
-            return new GivenFile(new byte[0], "no such file: " + path);
+            return new GivenFile(new byte[0], "no such file: " + SecretRule.masked(path.toString()));
         } catch (AccessDeniedException _) {
             return new GivenFile(new byte[0], "this user may not read the file: " + path);
         } catch (IOException e) {
