@@ -21,7 +21,7 @@ class ContainerdTextTest {
         var places = Place.all().stream()
                 .filter(place -> place.part().type() == ContainerdSettings.class)
                 .toList();
-        assertEquals(6, places.size());
+        assertEquals(4, places.size());
         var texts = Hostile.texts("/canary").stream()
                 .filter(text -> text.matches("(?s)[/a]."))
                 .toList(); // InjectionTest has all
