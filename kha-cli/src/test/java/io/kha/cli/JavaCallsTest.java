@@ -42,6 +42,8 @@ class JavaCallsTest {
     /** What only a Java program can get to see, or can do. */
     private static final Set<String> FOR_JAVA = Set.of(
             "Application Application.named(",
+            "Backup backup.encrypted(", // about a result that a program has dropped
+            "Backup backup.unencrypted(",
             "ContentCodec Definition.toYaml(",
             "ContentCodec Map.of(",
             "ControllerRoll Kha.verify",
@@ -54,6 +56,7 @@ class JavaCallsTest {
             "InventoryReader DefinitionFiles.read(",
             "Kha planReset", // the names of calls in events
             "Kha planHostReset",
+            "LostSettings s.first(",
             "MissingApi Kha.Builder",
             "MissingSteps Kha.Builder",
             "OutsideAuthority kha.requests",
