@@ -1,4 +1,5 @@
 use: control-plane
+using: quorum
 restarting: m1
 defining:
   manifest_etcd: [printf, '%s', "component: etcd\n- --data-dir=/etc/kubernetes/data\n- --quota-backend-bytes=4294967296\n"]

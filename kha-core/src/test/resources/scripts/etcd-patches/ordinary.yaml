@@ -1,4 +1,5 @@
 use: control-plane
+using: quorum
 restarting: m1
 defining: {documents: [printf, '%s', 'kind: "InitConfiguration"']}
 files:

@@ -1,4 +1,5 @@
 use: control-plane
+using: quorum
 restarting: m1
 arguments: [etcd, "# kha's hardening"]
 defining: {hand_over: [/usr/local/bin/hand-over]}

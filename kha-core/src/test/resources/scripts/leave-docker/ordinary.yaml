@@ -1,5 +1,6 @@
 # containerd gets the images that it lacks while Docker's containers still tell which these are.
 use: api
+using: quorum
 arguments: [w1, '10.0.0.10:8443', /run/containerd/containerd.sock]
 files:
   /var/lib/kubelet/kubeadm-flags.env: {mode: 600, text: "KUBELET_KUBEADM_ARGS=\"--node-ip=10.0.0.21 --network-plugin=cni --v=2\"\n"}

@@ -1,4 +1,5 @@
 use: ordinary
+using: quorum
 arguments: [kube-scheduler, kube-controller-manager, etcd]
 files:
   /etc/kubernetes/manifests/etcd.yaml: |

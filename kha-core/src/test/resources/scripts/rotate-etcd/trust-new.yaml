@@ -1,4 +1,5 @@
 use: control-plane
+using: quorum
 restarting: m1
 arguments: [trust-new, etcd-ca]
 defining: {renew: [kubeadm, certs, renew]}

@@ -1,5 +1,6 @@
 # The kubelet cannot end etcd under an apiserver that still takes requests.
 use: only-master
+using: quorum
 functions: |
   other_masters=yes
 answers:

@@ -14,6 +14,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.QuorumWait;
 import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -74,11 +75,11 @@ public record StaticPods(Cluster cluster) implements Components {
      * Restarts a master's kubelet. One of another minor version replaces the static pods with two seconds of grace, which would cut requests
      * off. It also starts the new pods before it ends the former ones, and their programs would fail on the ports.
      */
-    private Op restartKubelet() {
+    private Op restartKubelet(Host master) {
         var script = cluster.etcd().isStacked()
-                ? HostScript.of("restart-master", "kube-scheduler", MANAGER, "etcd")
+                ? QuorumWait.in(HostScript.of("restart-master", "kube-scheduler", MANAGER, "etcd"), master, cluster)
                 : HostScript.of("restart-master", "kube-scheduler", MANAGER);
-        return script.detached(Duration.ofMinutes(3), Map.of());
+        return script.detached(Duration.ofMinutes(9), Map.of());
     }
 
     /**
@@ -269,7 +270,10 @@ public record StaticPods(Cluster cluster) implements Components {
         }
         ops.addAll(newKubelet(seen, fleet));
         ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
-        ops.add(Roles.isMaster(seen) ? restartKubelet() : new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART));
+        ops.add(
+                Roles.isMaster(seen)
+                        ? restartKubelet(seen.host())
+                        : new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART));
         return ops;
     }
 
@@ -338,7 +342,8 @@ public record StaticPods(Cluster cluster) implements Components {
                 .with(argv)
                 .using(cluster.masters().contains(node) ? "master=" + Words.quote(List.of(node.name())) + "\n" : "");
         if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
-            script = script.defining("etcd_size", List.of("du", "-sb", EtcdFolder.path(cluster)))
+            script = QuorumWait.in(script, node, cluster)
+                    .defining("etcd_size", List.of("du", "-sb", EtcdFolder.path(cluster)))
                     .using(cluster.masters().size() > 1 ? "other_masters=yes\n" : "");
         }
         var run = Advice.IGNORE_PREFLIGHT.on(script.detached(KubeadmTimeouts.limit(cluster, 4), makes));

@@ -30,7 +30,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
     /** The etcdctl beside a running member. */
     public static Etcdctl of(Cluster cluster, Inventory inventory) {
         if (cluster.etcd().isStacked()) {
-            return new Etcdctl(cluster, Lists.with(StackedEtcd.TOOLS, "etcdctl"));
+            return stacked(cluster);
         }
         return new Etcdctl(
                 cluster,
@@ -40,6 +40,10 @@ public record Etcdctl(Cluster cluster, List<String> program) {
                                 "env",
                                 "ETCDCTL_API=3",
                                 EtcdProgram.path("etcdctl", inventory.programs().containsKey("etcdctl"))));
+    }
+
+    static Etcdctl stacked(Cluster cluster) {
+        return new Etcdctl(cluster, Lists.with(StackedEtcd.TOOLS, "etcdctl"));
     }
 
     /** An etcdctl that also works while the host's own member does not run. */
@@ -82,15 +86,21 @@ public record Etcdctl(Cluster cluster, List<String> program) {
     }
 
     public List<String> command(String endpoints, String... arguments) {
+        var argv = authenticated();
+        argv.add(program.size(), "--endpoints=" + endpoints);
+        argv.addAll(List.of(arguments));
+        return argv;
+    }
+
+    /** The command with its credentials, and without endpoints. */
+    List<String> authenticated() {
         var argv = new ArrayList<>(program);
-        argv.add("--endpoints=" + endpoints);
         if (!EtcdArguments.isPlain(cluster)) {
             argv.addAll(List.of(
                     "--cacert=" + CaFiles.ETCD.certificate(),
                     "--cert=" + PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE,
                     "--key=" + PkiFiles.ETCD_SERVER + PkiFiles.KEY));
         }
-        argv.addAll(List.of(arguments));
         return argv;
     }
 

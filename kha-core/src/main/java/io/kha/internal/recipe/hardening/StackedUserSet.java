@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.QuorumWait;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -77,7 +78,7 @@ public final class StackedUserSet extends FixedReadsStep implements MaintenanceS
         }
         var healthy = EtcdHealth.awaitListed(EtcdMember.of(seen.host(), fleet));
         var user = wanted ? EtcdUser.NAME : "root";
-        var restart = HostScript.of("etcd-user", user, EtcdUser.MARK)
+        var restart = QuorumWait.in(HostScript.of("etcd-user", user, EtcdUser.MARK), seen.host(), cluster)
                 .restarting(seen.host(), cluster)
                 .using(EtcdUser.handover(cluster).stream()
                         .map(Words::quote)

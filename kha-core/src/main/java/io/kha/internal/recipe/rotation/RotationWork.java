@@ -14,6 +14,7 @@ import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcd.EtcdCertificates;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.QuorumWait;
 import io.kha.internal.recipe.pki.EtcdClientCertificate;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.Roles;
@@ -108,7 +109,10 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
     private List<Op> stackedEtcd(EtcdMember member, List<Op> ops) {
         var renew = List.of(Release.of(cluster()).renewCertificate().split(" "));
         ops.add(new StaticPods(cluster())
-                .withValidity(script("rotate-etcd"), seen.host(), Release.of(cluster()))
+                .withValidity(
+                        QuorumWait.in(script("rotate-etcd"), seen.host(), cluster()),
+                        seen.host(),
+                        Release.of(cluster()))
                 .awaiting(stage == Rotation.ISSUE_NEW ? Awaiting.NOTHING : Awaiting.NODE.and(Awaiting.ETCD))
                 .defining("renew", renew)
                 .detached(Duration.ofMinutes(10), makes()));

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.etcd.EtcdJoined;
 import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.QuorumWait;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
@@ -101,8 +102,9 @@ public final class StackedFlagsSet extends FixedReadsStep implements Maintenance
                 ? SettingsStep.script("etcd-patches", seen, cluster)
                 : StaticPods.withFlags(
                         HostScript.of("etcd-flags").restarting(seen.host(), cluster), seen, "etcd", changes);
-        var restart =
-                script.awaiting(Awaiting.NODE.and(Awaiting.ETCD)).detached(Duration.ofMinutes(15), ApiLists.LEASES);
+        var restart = QuorumWait.in(script, seen.host(), cluster)
+                .awaiting(Awaiting.NODE.and(Awaiting.ETCD))
+                .detached(Duration.ofMinutes(15), ApiLists.LEASES);
         var work = List.<Op>of(restart, healthy);
         var ops = Lists.concat(
                 List.of(healthy),

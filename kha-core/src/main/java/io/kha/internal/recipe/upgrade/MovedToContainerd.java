@@ -6,6 +6,7 @@ import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.etcdmember.QuorumWait;
 import io.kha.internal.recipe.runtime.ContainerdFile;
 import io.kha.internal.recipe.runtime.DockerLogins;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
@@ -59,8 +60,9 @@ public final class MovedToContainerd extends DrainingStep {
         ops.addAll(NeededOps.removed(seen, ProxyFiles.dropInPath(ContainerRuntime.docker())));
         ops.addAll(new DockerLogins(cluster).removed(seen));
         var socket = Runtimes.criSocket(cluster.runtime(), cluster.kubernetes());
-        ops.add(HostScript.of(
-                        "leave-docker", seen.host().name(), cluster.endpoint().hostPort(), socket)
+        var script = HostScript.of(
+                "leave-docker", seen.host().name(), cluster.endpoint().hostPort(), socket);
+        ops.add(QuorumWait.in(script, seen.host(), cluster)
                 .detached(Duration.ofMinutes(10), access.foretold(configuration)));
         for (var file : Pending.documents(seen)) {
             var text = seen.text(file.path());

@@ -24,8 +24,9 @@ works() {
 }
 change() {
   give
-  runs || end kube-apiserver # it uses only this member, so requests would stall; the kubelet starts it again
+  runs || { end kube-apiserver && await_quorum; } # it uses only this member, so requests would stall; the kubelet starts it again
   rewrite $manifest wanted
   within 240 "etcd does not work as the user $user" works
 }
+await_quorum
 or_back change

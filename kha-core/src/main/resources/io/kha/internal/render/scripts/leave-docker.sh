@@ -13,6 +13,7 @@ done
 within 120 'the node cannot be annotated' as_node annotate node "$node" --overwrite "kubeadm.alpha.kubernetes.io/cri-socket=$socket"
 edit /var/lib/kubelet/kubeadm-flags.env "s/ ?--(network-plugin|container-runtime(-endpoint)?)=[^ \"]*//g
   s|\"\$| --container-runtime=remote --container-runtime-endpoint=unix://${socket#unix://}\"|"
+await_quorum
 systemctl stop kubelet
 docker ps -q --filter name=^k8s_ | xargs -r docker stop
 docker ps -aq --filter name=^k8s_ | xargs -r docker rm -f

@@ -6,6 +6,7 @@ if pid=$(systemctl show --value -p MainPID kubelet) && was=$("/proc/$pid/exe" --
   systemctl restart kubelet
   exit
 fi
+[[ $* != *etcd* ]] || await_quorum
 trap 'systemctl start kubelet' EXIT
 systemctl stop kubelet
 # These end while the apiserver serves on for its shutdown delay. It uses etcd to its end.
@@ -13,4 +14,7 @@ for program; do
   if [ "$program" != etcd ] && old=$(process "$program"); then kill "$old" || true; fi
 done
 end kube-apiserver
-for program; do end "$program"; done
+for program; do
+  [ "$program" != etcd ] || await_quorum
+  end "$program"
+done

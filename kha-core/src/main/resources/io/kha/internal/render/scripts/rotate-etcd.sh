@@ -3,6 +3,7 @@
 if [ "$1" = issue-new ]; then
   guarded renew_each 'etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client' renew
 else
+  await_quorum
   end kube-apiserver # it uses only this member, so requests would stall; the kubelet starts it again
-  replace_pod etcd
+  replace_pod etcd await_quorum
 fi

@@ -22,13 +22,15 @@ upgrade() {
       -o 'jsonpath={range .items[*]}owner={.metadata.ownerReferences[0].kind} {.metadata.name} {.metadata.uid}{"\n"}{end}'
     pods=$said
   fi
-  { said=$({ "$@" | follow >&3; } 2>&1); } 3>&1 || fail "$said$(advice)"
+  { said=$({ { echo $BASHPID && exec "$@"; } | follow >&3; } 2>&1); } 3>&1 || fail "$said$(advice)"
 }
 has_workloads() { grep '^owner=' <<<"$pods" | grep -vE '^owner=(Node|DaemonSet) ' >/dev/null; }
 
-# follow: passes kubeadm's output on, and shortens its waits for the kubelet.
+# follow: passes kubeadm's output on, and shortens its waits for the kubelet. The first line is kubeadm's process.
 follow() {
-  local line old restarted=''
+  local kubeadm line old restarted='' manifest=/etc/kubernetes/manifests/etcd.yaml running=''
+  read -r kubeadm
+  [ ! -e $manifest ] || running=$(<"$manifest")
   old=$(process kube-apiserver) || old=''
   while IFS= read -r line || [ -n "$line" ]; do
     printf '%s\n' "$line"
@@ -85,10 +87,22 @@ wake_kubelet() {
 }
 # The apiserver uses only this member, so it ends first, and its clients go to other masters. Otherwise their requests would hang,
 # and so would the kubelet's before it starts the new etcd. Meanwhile kubeadm waits for the kubelet.
+# kubeadm renews etcd's certificates before it swaps the manifest. It is paused there, where none of its deadlines runs, until the quorum allows the restart.
 end_etcd() (
-  trap "within 60 'the kubelet does not start' systemctl start kubelet" EXIT
-  systemctl stop kubelet && end kube-apiserver && end etcd && delete_mirror_pod etcd
+  trap "tell CONT; within 60 'the kubelet does not start' systemctl start kubelet" EXIT
+  tell STOP
+  [ "$running" = "$(<"$manifest")" ] || systemctl stop kubelet # kubeadm was faster
+  quorum_or_undo 300
+  systemctl stop kubelet && tell CONT && end kube-apiserver && quorum_or_undo 120 && end etcd && delete_mirror_pod etcd
 )
+tell() { kill "-$1" "$kubeadm" 2>/dev/null || true; }
+# quorum_or_undo SECONDS: after a wait in vain, ends kubeadm and keeps the member's manifest. kubeadm's own rollback would replace the member's data.
+quorum_or_undo() {
+  (await_quorum "$1") && return
+  tell KILL
+  [ "$running" = "$(<"$manifest")" ] || replace "$manifest" <<<"$running"
+  exit 1
+}
 # kubeadm names a flag of its own, which the user cannot pass.
 advice() {
   local checks

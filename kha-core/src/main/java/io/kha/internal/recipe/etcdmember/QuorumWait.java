@@ -1,0 +1,26 @@
+package io.kha.internal.recipe.etcdmember;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.render.ScriptText;
+import io.kha.internal.shell.Words;
+import io.kha.internal.util.Lists;
+import java.util.List;
+
+/** Lets a script ask the other members just before it ends one. A wait ahead of the script is too early: a host may go down in between. */
+public final class QuorumWait {
+    private QuorumWait() {}
+
+    /** Gives a script {@code await_quorum} for the member that kubeadm runs on this host. Without one, the function returns at once. */
+    public static HostScript in(HostScript script, Host host, Cluster cluster) {
+        var given = script.using(ScriptText.of("quorum"));
+        if (!cluster.etcd().isStacked() || !cluster.masters().contains(host)) {
+            return given;
+        }
+        var etcdctl = Etcdctl.stacked(cluster).authenticated();
+        return given.using("own_member=" + Words.quote(List.of(Etcdctl.url(EtcdMember.loopback(host), cluster))) + "\n")
+                .defining("etcd_ctl", etcdctl)
+                .defining("etcd_health", EtcdHealth.of(Lists.with(etcdctl, "endpoint", "health")));
+    }
+}

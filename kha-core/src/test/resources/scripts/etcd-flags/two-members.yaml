@@ -1,0 +1,6 @@
+use: [ordinary, quorum]
+helpers: |
+  members() { for n in 1 2; do echo "a$n, started, m$n, https://10.0.0.1$n:2380, https://10.0.0.1$n:2379"; done; }
+calls: [...]
+output: ''
+after: {/etc/kubernetes/manifests/etcd.yaml: {has: --quota-backend-bytes=4294967296}}
