@@ -5,7 +5,7 @@ set -euo pipefail
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
 cd "${0%/*}"
 mount -t tmpfs -o mode=755 root root
-mkdir -p root/{usr,proc,test} root/dev/pods/000000000000000000000000000000{10..49}/proc
+mkdir -p root/{usr,proc,test} root/dev/pods
 mkfifo root/dev/idle
 cp -P /dev/{fd,stdin,stdout,stderr} root/dev
 links=() here=${PWD// /\\040}

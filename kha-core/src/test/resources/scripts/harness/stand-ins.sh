@@ -11,20 +11,23 @@ real() { "/test/programs/$1" "${@:2}"; }
 now() { read -r now </tmp/.clock || now=$SECONDS; }
 
 # spawn PROGRAM ARGUMENT..: starts a process that only waits. With stubborn=yes it ignores SIGTERM.
-# A program of the control plane gets a pod of its own, which shows in its mounts.
+# A program of the control plane gets a static pod of its own, which shows in its mounts.
+# With uid_of_pod=UID it runs in that pod instead, as a user's, which `running` and `finish` do not count.
 spawn() {
-  local pid pod=9
+  local pid pod=9 container
   [ ! -e /tmp/.pod ] || read -r pod </tmp/.pod
   pod=$((pod < 49 ? pod + 1 : 10))
   echo $pod >/tmp/.pod
+  container=/dev/pods/${uid_of_pod:-000000000000000000000000000000$pod}/containers/$1/log
+  [[ ! -L /test/pods/$1 || -d $container ]] || real mkdir -p "$container"
   pid=$({
     unset BASH_ENV
     [ -z "${stubborn:-}" ] || trap '' TERM
     [ -L "/test/pods/$1" ] || exec -a "$1" /bin/bash /test/idle "${@:2}"
-    exec /test/programs/unshare "--mount-proc=/dev/pods/000000000000000000000000000000$pod/proc" "/test/pods/$1" /test/idle "${@:2}"
+    exec /test/programs/unshare "--mount-proc=$container" "/test/pods/$1" /test/idle "${@:2}"
   } 2>/dev/null </dev/null &)
-  echo "${stubborn:-no} ${1##*/}" >"/tmp/.process-$pid"
-  echo "$pid" >"/tmp/.pid-${1##*/}"
+  echo "${stubborn:-no} ${1##*/}${uid_of_pod:+ of a user}" >"/tmp/.process-$pid"
+  [ -n "${uid_of_pod:-}" ] || echo "$pid" >"/tmp/.pid-${1##*/}"
 }
 
 # running PROGRAM: whether the last process of that name lives. Sets $pid.

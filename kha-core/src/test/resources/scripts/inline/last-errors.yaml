@@ -11,6 +11,8 @@ files:
   /var/log/containers/kube-apiserver-m1_kube-system_kube-apiserver-1f1f.log: {link: /var/log/pods/a/1.log}
   /var/log/containers/kube-apiserver-m1_kube-system_kube-apiserver-0f0f.log: {link: /var/log/pods/a/0.log}
   /var/log/containers/kube-apiserver-proxy_kube-system_kube-apiserver-proxy-2f2f.log: {link: /var/log/pods/b/0.log}
+  /var/log/pods/d_0b5e8f3a-6c1d-4e2f-9a7b-3c4d5e6f7a8b/0.log: "2026-01-02T10:00:00Z stderr F Error: of a hosted apiserver\n"
+  /var/log/containers/kube-apiserver-x_kube-system_kube-apiserver-4f4f.log: {link: /var/log/pods/d_0b5e8f3a-6c1d-4e2f-9a7b-3c4d5e6f7a8b/0.log}
   /var/log/containers/dns-1_kube-system_coredns-3f3f.log: {link: /var/log/pods/c/2.log}
 start: touch /var/log/pods/*/*.log; touch -d '1 hour ago' /var/log/pods/a/0.log
 answers:

@@ -1,4 +1,4 @@
 use: control-plane
 command: [sh, -c, {constant: RunningPods.SCRIPT}]
 calls: []
-output: [kube-apiserver pods/0*/, kube-controller pods/0*/, kube-scheduler pods/0*/]
+output: [kube-apiserver pods/0*/, kube-controller-manager pods/0*/, kube-scheduler pods/0*/]

@@ -2,9 +2,7 @@
 use: ordinary
 answers:
   kubeadm join: |
-    finish kubeadm
-    echo '[kubelet-start] Starting the kubelet'
-    echo 'error execution phase kubelet-start' >&2
+    (_pause 0.5; echo '[kubelet-start] Starting the kubelet'; echo 'error execution phase kubelet-start') &
     exit 3
 reliable: {'*': it fails anyway}
 calls: [kubeadm join]

@@ -1,6 +1,7 @@
 package io.kha.internal.nodes;
 
 import io.kha.internal.util.Matches;
+import io.kha.internal.util.Resources;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.regex.Pattern;
@@ -16,13 +17,14 @@ public final class RunningPods {
     /** The name that follows the script in both reads. */
     public static final String NAME = "running-pods";
 
-    /** The kernel cuts the name of a process. */
-    private static final int NAME_LENGTH = 15;
-
-    /** Prints a line for each process: its name, and its pod's folder, from which it has files mounted. */
+    /** Prints a line for each component that runs: its name, and its pod's UID. */
     private static final String SCRIPT =
-            "for each in $(grep -lsxE 'kube-(apiserver|controller|scheduler)' /proc/[0-9]*/comm); do"
-                    + " echo \"$(cat \"$each\") $(grep -osm 1 'pods/[0-9a-f]\\{32\\}/' \"${each%comm}mountinfo\")\"; done";
+            String.join("\n", Resources.lines(RunningPods.class, "/io/kha/internal/render/scripts/static-pods.sh"))
+                    + """
+
+        for each in kube-apiserver kube-controller-manager kube-scheduler; do
+          ! pod=$(static_pod $each) || echo "$each pods/${pod#* }/"
+        done""";
 
     /** Is read with all else of a master, and again after kha has replaced a pod there. */
     public static final Read.Command READ = Read.passing("sh", "-c", SCRIPT, NAME);
@@ -32,17 +34,13 @@ public final class RunningPods {
 
     private RunningPods() {}
 
-    public static String processName(String program) {
-        return program.substring(0, Math.min(program.length(), NAME_LENGTH));
-    }
-
     /** Whether a program now runs in another pod than the one with this hash. The first answer may be older than the API's. */
     public static boolean isFormer(Seen master, String program, String hash) {
         return runsInAnother(master, READ, program, hash) && runsInAnother(master, NOW, program, hash);
     }
 
     private static boolean runsInAnother(Seen master, Read.Command read, String program, String hash) {
-        var process = Pattern.compile(processName(program) + " pods/(\\w+)/");
+        var process = Pattern.compile(program + " pods/(\\w+)/");
         var hashes = Matches.of(process, master.get(read).out()).toList();
         return !hashes.isEmpty() && !hashes.contains(hash);
     }

@@ -84,13 +84,14 @@ class DamageScriptsTest {
         var minuteOld = """
             process() {
               pod=$(printf %032d $3)
-              mkdir -p proc/$1/root/dev etc/kubernetes var/log/pods/kube-system_$2_$pod/$2
-              echo $2 >proc/$1/comm
+              mkdir -p proc/$1/root/dev etc/kubernetes var/log/pods/kube-system_$2-m1_$pod/$2
+              echo ${2::15} >proc/$1/comm
+              printf '%s\\0' $2 >proc/$1/cmdline
               touch -d -1min proc/$1/root/dev
-              echo "1 1 /kubelet/pods/$pod/etc-hosts" >proc/$1/mountinfo
-              log=var/log/pods/kube-system_$2_$pod/$2/0.log
+              echo "1 1 /kubelet/pods/$pod/containers/$2/1 /dev/termination-log" >proc/$1/mountinfo
+              log=var/log/pods/kube-system_$2-m1_$pod/$2/0.log
             }
-            process 1 kube-controller 3001; process 2 kube-scheduler 3000
+            process 1 kube-controller-manager 3001; process 2 kube-scheduler 3000
             written() { touch -d "$2" etc/kubernetes/$1.conf; }
             """;
         assertEquals(
@@ -108,8 +109,43 @@ class DamageScriptsTest {
         }
     }
 
+    /** The mounts are as runc shows them, for a kubelet whose directory is on the root file system or on a disk of its own. */
+    @Test
+    void onlyKubeadmsStaticPodIsTheComponent() throws Exception {
+        var others = """
+            mkdir -p etc/kubernetes/manifests
+            printf 'metadata:\\n  name: etcd-events\\n' >etc/kubernetes/manifests/events.yaml
+            printf 'metadata:\\n  name: etcd\\nspec:\\n  volumes:\\n  - hostPath: {}\\n    name: etcd-data\\n' >etc/kubernetes/manifests/etcd.yaml
+            process() { # PID BINARY MOUNT NSPID LOGS
+              mkdir -p proc/$1 var/log/pods/$5
+              echo ${2##*/} >proc/$1/comm
+              printf '%s\\0' $2 --cert-file=/etc/kubernetes/pki/etcd/server.crt >proc/$1/cmdline
+              echo "701 690 8:1 $3/5e1c /dev/termination-log rw,relatime - ext4 /dev/sda1 rw" >>proc/$1/mountinfo
+              echo "NSpid: $4" >proc/$1/status
+            }
+            hash() { printf %032d $1; }
+            pods=/var/lib/kubelet/pods hosted=0b5e8f3a-6c1d-4e2f-9a7b-3c4d5e6f7a8b
+            process 10 etcd $pods/$hosted/containers/etcd '10 1' kube-system_etcd-0_$hosted
+            process 11 etcd /var/lib/docker/volumes/a/_data/lib/kubelet/pods/$(hash 1)/containers/etcd '11 90 1'
+            process 12 etcd $pods/$(hash 2)/containers/etcd '12 1' kube-system_etcd-events-data-1_$(hash 2)
+            process 13 etcd $pods/$(hash 3)/containers/etcd '13 1' default_etcd-data-1_$(hash 3)
+            process 14 etcd $pods/$(hash 4)/containers/store '14 1'
+            process 15 etcdctl $pods/$(hash 5)/containers/etcd '15 7'
+            process 16 /usr/bin/etcd /srv 16
+            process 17 etcd /pods/$(hash 5)/containers/etcd '17 1'; process 17 etcd $pods/$hosted/containers/etcd '17 1'
+            trap 'static_pod etcd || echo none' EXIT
+            """;
+        assertEquals("none\n", run("scripts/static-pods.sh", others));
+        for (var own : List.of(
+                "etcd $pods/$(hash 5)/containers/etcd '90 1' kube-system_etcd-data-1_$(hash 5)",
+                "/usr/local/bin/etcd /pods/$(hash 5)/containers/etcd '' $(hash 5)")) {
+            var said = run("scripts/static-pods.sh", others + "rm -rf proc/90 var/log/pods/*5; process 90 " + own);
+            assertEquals("90 " + "0".repeat(31) + "5\n", said, own);
+        }
+    }
+
     private String run(String script, String setup) throws Exception {
-        var text = Templates.text(script).replaceAll("/(proc|etc|var|sys)/", "$1/");
+        var text = Templates.text(script).replaceAll("/(proc|etc|var|sys)/", "./$1/");
         var process = new ProcessBuilder("bash", "-c", setup + "\n" + text)
                 .directory(root.toFile())
                 .redirectErrorStream(true)

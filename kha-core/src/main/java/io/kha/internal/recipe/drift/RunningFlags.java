@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Patches;
+import io.kha.internal.render.ScriptText;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Scope;
 import io.kha.internal.util.Lists;
@@ -22,14 +23,12 @@ import java.util.stream.Stream;
 
 /** Compares the processes of static pods with their manifests. */
 final class RunningFlags implements Comparison {
-    /** Prints their command lines, with a tab after each word. Only static pods have a hash for their id. */
-    private static final Read.Command PROCESSES = Read.passing(
-            "bash",
-            "-c",
-            "for each in $(grep -lsxE 'etcd|kube-(apiserver|controller|scheduler)' /proc/[0-9]*/comm); do"
-                    + " grep -qs 'pods/[0-9a-f]\\{32\\}/' \"${each%comm}mountinfo\""
-                    + " && tr '\\0\\n' '\\t ' <\"${each%comm}cmdline\"; echo; done",
-            "pod-processes");
+    /** Prints their command lines, with a tab after each word. */
+    private static final Read.Command PROCESSES =
+            Read.passing("bash", "-c", ScriptText.of("static-pods") + """
+        for pid in $(grep -lsxE 'etcd|kube-(apiserver|controller|scheduler)' /proc/[0-9]*/comm | cut -d / -f 3); do
+          pod_uid "$pid" "$(binary_of "$pid")" >/dev/null && tr '\\0\\n' '\\t ' <"/proc/$pid/cmdline"; echo
+        done""", "pod-processes");
 
     private static boolean applies(Host host, Cluster cluster) {
         return NodeFile.areKnown(cluster) && cluster.masters().contains(host);

@@ -2,7 +2,6 @@ package io.kha.internal.simulation.host;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
-import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.util.TextDigest;
 import io.kha.internal.util.YamlTrees;
@@ -45,7 +44,7 @@ public final class StaticPods {
     public String running(SimulatedHost host) {
         return launches(host).stream()
                 .filter(pod -> CONTROL_PLANE.contains(pod.name()))
-                .map(pod -> RunningPods.processName(pod.name()) + " pods/" + hash(pod.name(), host.name()) + "/\n")
+                .map(pod -> pod.name() + " pods/" + hash(pod.name(), host.name()) + "/\n")
                 .collect(Collectors.joining());
     }
 

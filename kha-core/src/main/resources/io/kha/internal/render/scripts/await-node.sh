@@ -32,8 +32,7 @@ kept() {
     wanted=$(as_admin get --raw "/api/v1/nodes/$node/proxy/pods") || return
   for program in kube-apiserver kube-controller-manager kube-scheduler etcd; do
     [ -e "/etc/kubernetes/manifests/$program.yaml" ] || continue
-    pod=$(grep -osm 1 'pods/[0-9a-f]\{32\}/' "/proc/$(process $program)/mountinfo") &&
-      [[ $wanted = *"\"${pod:5:32}\""* && $shown = *"${pod:5:32}=True"* ]] || return
+    pod=$(pod_of $program) && [[ $wanted = *"\"$pod\""* && $shown = *"$pod=True"* ]] || return
   done
 }
 

@@ -39,15 +39,10 @@ room() {
 as_node() { kubectl --kubeconfig /etc/kubernetes/kubelet.conf --server "https://$endpoint" --request-timeout 15s "$@"; }
 as_admin() { kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 15s "$@"; }
 
-# process PROGRAM: prints the process of a program of the control plane; fails if there is none.
-process() {
-  local each words
-  for each in /proc/[0-9]*/cmdline; do
-    mapfile -d '' words 2>/dev/null <"$each" || continue
-    [[ /${words[0]:-} = */"$1" && ${words[*]} = */etc/kubernetes/* ]] && echo "${each//[^0-9]/}" && return
-  done
-  return 1
-}
+# include static-pods.sh
+# process COMPONENT: prints the process of a component's static pod; fails if there is none.
+process() { local found && found=$(static_pod "$1") && echo "${found% *}"; }
+pod_of() { local found && found=$(static_pod "$1") && echo "${found#* }"; }
 
 # ended PROCESS SECONDS: kills a process that has not ended so long after its shutdown-delay-duration.
 ended() {
@@ -58,7 +53,7 @@ ended() {
 }
 gone() { timeout "$2" tail --pid "$1" -s 0.1 -f /dev/null; }
 
-# end PROGRAM: ends a program of the control plane, if it runs.
+# end COMPONENT: ends the process of a component's static pod, if it runs.
 end() {
   local old
   old=$(process "$1") || return 0

@@ -16,5 +16,5 @@ restart_when_ready() {
 }
 # shellcheck disable=SC2154 # HostScript sets the path
 ready_or_ended() { ! joining || as_master get --raw "$readiness"; }
-joining() { process kubeadm >/dev/null; }
-"$@" 2>&1 | follow
+joining() { [ -d "/proc/$kubeadm" ]; }
+{ echo $BASHPID && "$@"; } 2>&1 | { read -r kubeadm && follow; }

@@ -30,14 +30,15 @@ bad() {
 }
 
 # running_in PLACE PROGRAM: prints its folder in /proc. Its runtime is asked, because any pod could pose as it in the list of processes.
+# Only a static pod has a UID without dashes.
 running_in() {
   local id pid label=labels.\"io.kubernetes
   pid=$(case $1 in
     unit) systemctl show --property MainPID --value "$2" ;;
     container) docker inspect --format '{{.State.Pid}}' "kha-$2" ;;
-    docker) docker ps -q --filter "name=^k8s_$2_$2-[^_]*_kube-system_" | xargs -r docker inspect --format '{{.State.Pid}}' ;;
+    docker) docker ps -q --filter "name=^k8s_$2_$2-[^_]*_kube-system_[0-9a-f]+_" | xargs -r docker inspect --format '{{.State.Pid}}' ;;
     containerd)
-      for id in $(ctr -n k8s.io containers ls -q "$label.pod.namespace\"==kube-system,$label.container.name\"==$2,$label.pod.name\"~=\"^$2-\""); do
+      for id in $(ctr -n k8s.io containers ls -q "$label.pod.namespace\"==kube-system,$label.container.name\"==$2,$label.pod.name\"~=\"^$2-\",$label.pod.uid\"~=\"^[0-9a-f]+\$\""); do
         ctr -n k8s.io tasks ls | awk -v id="$id" '$1 == id && $3 == "RUNNING" { print $2 }'
       done
       ;;

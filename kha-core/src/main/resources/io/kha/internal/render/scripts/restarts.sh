@@ -50,8 +50,8 @@ configured() {
 }
 phase() { configured init phase "$@"; }
 
-pod_of() { grep -osm 1 'pods/[0-9a-f]\{32\}/' "/proc/$(process "$1")/mountinfo"; }
-last_words() { tail -n 3 "$(ls -t /var/log/pods/kube-system_"$1"-*/*/*.log | head -n 1)"; }
+# last_words COMPONENT: prints the end of its static pod's newest log. The UIDs of other pods have dashes.
+last_words() { tail -n 3 "$(ls -t /var/log/pods/kube-system_"$1"-*/*/*.log | grep -v '_[0-9a-f]\{8\}-' | head -n 1)"; }
 
 # has_flags PROGRAM PROCESS: whether the process has the plain flags of its manifest. The kubelet may run the pod of another file.
 has_flags() {

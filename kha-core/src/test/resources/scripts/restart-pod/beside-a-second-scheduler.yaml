@@ -1,0 +1,6 @@
+use: [hosted-control-plane, control-plane]
+restarting: m1
+arguments: [kube-scheduler]
+calls: []
+after:
+  /etc/kubernetes/manifests/kube-scheduler.yaml: {has: io.kha/restarted}
