@@ -28,12 +28,12 @@ groups:
         annotations:
           summary: "The API of {{ $labels.cluster }} is down. Run kha verify."
       - alert: KhaStateUnknown
-        # All masters may be dead, or only kha's way to them.
+        # Hosts may be dead, or only kha's way to them. The metric kha_unknown has the reason.
         expr: kha_healthy == 0 unless on (cluster) kha_down
         for: 20m
         labels: {severity: critical}
         annotations:
-          summary: "kha cannot tell whether the API of {{ $labels.cluster }} serves. Run kha verify."
+          summary: "kha cannot tell whether {{ $labels.cluster }} works. Run kha verify."
       - alert: KhaNoFailureTolerated
         expr: kha_degraded == 1 unless on (cluster) kha_failures_tolerated > 0
         for: 20m

@@ -12,12 +12,12 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * The state of a cluster, as {@link Kha#status} read it: hosts and nodes, leaders, etcd and certificates. {@link Kha#verify} checks much
- * more. An unknown value is empty. Contains no secret.
+ * The state of a cluster, as {@link Kha#status} read it: hosts and nodes, leaders, etcd and certificates. {@link Kha#verify} has the
+ * findings behind the state. An unknown value is empty. Contains no secret.
  *
  * @param cluster the cluster's name
  * @param at when the hosts were read, by the clock of the machine that runs kha
- * @param health the state, and how many failures the cluster can take. {@link Report#health()} adds what the checks find
+ * @param health the state, and how many failures the cluster can take. It is the same as {@link Report#health()}
  * @param leaders the leaders of kube-controller-manager, kube-scheduler and etcd, and the holder of the VIP if the cluster has one
  * @param hosts all hosts of the definition, in its order, including unreachable ones
  * @param otherNodes nodes of the cluster that are leaving, or not in the definition. kha does not connect to their hosts

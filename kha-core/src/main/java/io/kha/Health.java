@@ -14,17 +14,17 @@ import java.util.OptionalInt;
  */
 public record Health(State state, OptionalInt failuresTolerated, String reason, boolean differs)
         implements JsonDocument {
-    /** What somebody on call has to know. Of those that apply, a cluster has the first. */
+    /** What somebody on call has to know. A known failure counts before what is unknown, and that before a difference. */
     public enum State {
-        /** The API does not serve. */
+        /** There is evidence that no API server serves. */
         DOWN,
-        /** kha cannot tell whether the API serves, for example because no master answers. */
+        /** kha could not ask the API, or it could not read a part of the cluster and found no failure in the rest. */
         UNKNOWN,
-        /** The API serves, but something has failed or could not be read, or etcd has two members, which is less available than one. */
+        /** The API serves, but something has failed or is about to, or etcd has two members, which is less available than one. */
         DEGRADED,
         /** The cluster works, but differs from its definition, for example before an upgrade. */
         DIFFERS,
-        /** None of these. */
+        /** The cluster works as defined, and kha has found nothing that a restart would break. One master is enough for that. */
         HEALTHY
     }
 
@@ -43,7 +43,7 @@ public record Health(State state, OptionalInt failuresTolerated, String reason, 
                         : count == 0 ? "no failure" : Shown.counted(count, "failure"));
         var fact = switch (state) {
             case DOWN -> "API DOWN";
-            case UNKNOWN -> "state UNKNOWN";
+            case UNKNOWN -> "state UNKNOWN" + (count < 0 ? "" : ", " + risk);
             case DEGRADED -> "DEGRADED, " + risk;
             case DIFFERS -> "works but differs from the definition, " + risk;
             case HEALTHY -> risk;

@@ -247,10 +247,12 @@ public final class Kha implements AutoCloseable {
 
     /**
      * Returns the state of a cluster: hosts and nodes, leaders, the holder of the VIP, etcd and certificates. Changes nothing and takes no
-     * locks. Executes once on each host, in parallel. The result includes unreachable hosts, with the reason.
+     * locks. Executes once on each host, in parallel. The result includes unreachable hosts, with the reason. Its health is that of
+     * {@link #verify}, whose checks it makes too.
      */
     public ClusterStatus status(Cluster cluster) {
-        return calls.report("status", cluster, it -> it.status(cluster, setup.parts));
+        return calls.report(
+                "status", cluster, it -> setup.target(it, it.resolved(cluster)).status());
     }
 
     /**

@@ -176,7 +176,10 @@ public final class Metrics implements JsonDocument {
         }
 
         private void health(Health health) {
-            if (health.state() != Health.State.UNKNOWN) {
+            add(MetricFamily.HEALTHY, health.state() == Health.State.HEALTHY);
+            if (health.state() == Health.State.UNKNOWN) {
+                add(MetricFamily.UNKNOWN, 1, "reason", health.reason());
+            } else {
                 add(MetricFamily.DOWN, health.state() == Health.State.DOWN);
                 add(MetricFamily.DEGRADED, health.state() == Health.State.DEGRADED);
                 add(
@@ -189,7 +192,6 @@ public final class Metrics implements JsonDocument {
         }
 
         private void findings(Report found) {
-            add(MetricFamily.HEALTHY, found.healthy());
             var counts = new LinkedHashMap<List<String>, Integer>();
             found.findings()
                     .forEach(it -> counts.merge(

@@ -13,9 +13,9 @@ import java.util.Optional;
  * The result of {@link Kha#verify}. Immutable.
  *
  * @param checks the ids of the checks that were made
- * @param findings the problems that were found, with each cause before the findings that it explains
- * @param health the cluster's state, and how many failures it can take. Unlike {@link #healthy()}, this tells an outage from an edit that
- *     is not applied yet. Empty unless the report comes from a verification
+ * @param findings the problems that were found, the root cause first. What follows from a problem is among its details
+ * @param health the cluster's state, and how many failures it can take. It decides {@link #healthy()}. Empty unless the report
+ *     comes from a verification
  * @param rootCause the most urgent error in one line, with the first thing to do; empty if a verification has found no error
  * @param groups the findings that no other explains, the most urgent first
  * @param leaders one line that names the leaders of etcd and of the control plane; may be empty
@@ -126,10 +126,11 @@ public record Report(
         return counts() + health.map(it -> "; " + it).orElse("");
     }
 
-    /** Returns whether no finding is an error. Warnings do not count. */
+    /** Returns whether the state is {@link Health.State#HEALTHY}. A report without a state is healthy if no finding is an error. */
     @JsonProperty
     public boolean healthy() {
-        return findings.stream().noneMatch(Diagnostic::isError);
+        return health.stream().allMatch(it -> it.state() == Health.State.HEALTHY)
+                && findings.stream().noneMatch(Diagnostic::isError);
     }
 
     /**

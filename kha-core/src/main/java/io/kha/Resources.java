@@ -247,11 +247,6 @@ final class Resources implements AutoCloseable {
         return ClusterJob.apply(recipe, inventories.fetched(cluster), absent);
     }
 
-    ClusterStatus status(Cluster cluster, List<StatusPart> parts) throws InterruptedException {
-        var resolved = resolved(cluster);
-        return engine.status(resolved, inventories.read(resolved), parts, Set.of());
-    }
-
     List<Cluster> stages(Cluster cluster) throws InterruptedException {
         try {
             return UpgradeStages.of(engine, cluster, resolved(cluster));

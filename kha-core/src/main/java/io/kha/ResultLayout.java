@@ -94,11 +94,11 @@ final class ResultLayout {
         return output.stream().map(line -> ProblemLayout.OUTPUT + line + "\n").collect(Collectors.joining());
     }
 
-    /** An outage or a risk comes first. Otherwise the verdict does, which scripts may read. */
+    /** A state that is not healthy comes first. Otherwise the verdict does, which scripts may read. */
     static String of(Report report) {
         var verdict = report.verdict();
         var text = new StringBuilder(report.health()
-                .filter(it -> !report.healthy() && it.state() != Health.State.HEALTHY)
+                .filter(it -> it.state() != Health.State.HEALTHY)
                 .map(it -> it + "\n" + report.counts())
                 .orElse(verdict));
         var groups = report.groups();

@@ -66,10 +66,10 @@ final class StatusText {
         return leader.known() && leader.hosts().isEmpty() ? "nobody" : leader.toString();
     }
 
-    /** An outage comes first. Otherwise the summary does, which scripts may read. */
+    /** A state that is not healthy comes first. Otherwise the summary does, which scripts may read. */
     private static String head(ClusterStatus status) {
         var health = TextTable.wrapped(status.health().toString()).strip();
-        return status.health().state() == Health.State.DOWN
+        return status.health().state() != Health.State.HEALTHY
                 ? health + "\n" + summary(status)
                 : summary(status) + "\n" + health;
     }
@@ -110,6 +110,7 @@ final class StatusText {
 
     private static String hosts(List<HostStatus> hosts, Optional<String> apiVersion) {
         var table = new TextTable().row("HOST", "ROLE", "NODE", "KUBELET", "RUNTIME", "OS");
+        var earlier = "";
         for (var host : hosts) {
             table.row(
                     host.name(),
@@ -121,7 +122,9 @@ final class StatusText {
             if (host.outForRepair()) {
                 table.note("out for repair");
             } else if (!host.reachable()) {
-                table.note("unreachable: " + host.unreachableReason());
+                table.note("unreachable: "
+                        + (host.unreachableReason().equals(earlier) ? "as above" : host.unreachableReason()));
+                earlier = host.unreachableReason();
             }
             if (host.cordoned().orElse(false)) {
                 table.note("cordoned");

@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.Health;
 import io.kha.Kha;
 import picocli.CommandLine.Command;
 
@@ -10,7 +11,7 @@ import picocli.CommandLine.Command;
         footer = {
             "%nExample:",
             "  kha status --json",
-            "%nExits with 0 whatever it finds. kha verify tells whether the cluster is healthy."
+            "%nExits with 2 unless the cluster is healthy. kha verify tells why it is not."
         })
 final class Status extends ClusterCommand {
     @Override
@@ -28,6 +29,6 @@ final class Status extends ClusterCommand {
             case DIFFERS -> next("see what differs from the definition", "plan");
             case HEALTHY -> {}
         }
-        return Main.DONE;
+        return status.health().state() == Health.State.HEALTHY ? Main.DONE : Main.DIFFERS;
     }
 }

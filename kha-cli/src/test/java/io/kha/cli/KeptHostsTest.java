@@ -366,7 +366,7 @@ class KeptHostsTest {
     @Test
     void resultsSayThatTheyAreSimulated_andLoginsAreChecked() throws IOException {
         define(ONE_MASTER);
-        var said = kha(0, "status --json");
+        var said = kha(2, "status --json");
         assertTrue(new ObjectMapper()
                 .readTree(said.substring(said.indexOf('{')))
                 .get("simulated")

@@ -267,7 +267,7 @@ class MainTest {
         kha(1, "apply --yes --html ./cluster.yaml").says("does not overwrite");
         kha(1, "apply --yes --log -").says("--verbose");
         assertEquals(List.of(), fleet.log());
-        assertTrue(kha(0, "status").out.replaceAll("\\s+", " ").contains("no master has a control plane yet"));
+        assertTrue(kha(2, "status").out.replaceAll("\\s+", " ").contains("no master has a control plane yet"));
         var logged = " --log ./kha.log";
         fleet.failAt(point -> point.op() instanceof Op.Install, Fault.exit(100, "no way with opensesame"));
         kha(1, "apply --yes --html ./apply.html" + logged);
@@ -690,7 +690,7 @@ class MainTest {
         kha(2, "verify -v").says("ERROR host/answers");
 
         fleet.crash(fleet.host("ip-10-0-0-12"));
-        var status = kha(0, "status").says("kha verify");
+        var status = kha(2, "status").says("kha verify");
         fits(status.out + status.err, "API DOWN: etcd has no quorum");
         fits(kha(2, "verify").out, "API DOWN: etcd has no quorum");
         fits(kha(1, "plan").out, "quorum");
@@ -862,7 +862,7 @@ class MainTest {
     void etcdIsUnknownIfNoneOfItsHostsCanBeRead() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
         fleet.failAlways(_ -> true, Fault.lostBefore());
-        var report = kha(2, "verify").says("etcd's state is unknown").out();
+        var report = kha(2, "verify").says("state UNKNOWN").out();
         assertFalse(report.contains("quorum") || report.contains("restore"), report);
     }
 

@@ -82,7 +82,7 @@ class DamagedHostsTest {
                 (_, read, answer) -> read instanceof Read.Api it && it.path().startsWith("https://10.0.0.3:")
                         ? new ApiAnswer(401, "")
                         : answer)) {
-            says(other.status(CLUSTER).health(), "DEGRADED", "2 of 3 apiservers are known to work");
+            says(other.status(CLUSTER).health(), "UNKNOWN", "2 of 3 apiservers are known to work");
         }
     }
 
@@ -415,7 +415,7 @@ class DamagedHostsTest {
         answer("h2", probe, new CommandAnswer(exit, "", ""));
         lacks(verified(CLUSTER, "NOT healthy", "cannot read", probe), "/proc");
         var status = kha.status(CLUSTER);
-        says(status.health(), "DEGRADED, can take 1 failure: kha could not check h2");
+        says(status.health(), "UNKNOWN, can take 1 failure: kha could not check h2");
         says(status.unknown(), probe);
     }
 
@@ -549,10 +549,10 @@ class DamagedHostsTest {
     void aRefusedLoginKeepsTheTolerance_butIsNotHealthy() {
         for (var host : List.of("h1", "h2")) {
             refuseLogin(host);
-            var report = verified(CLUSTER, "NOT healthy", "DEGRADED, can take 1 failure", "cause: h1");
+            var report = verified(CLUSTER, "NOT healthy", "UNKNOWN, can take 1 failure", "cause: h1");
             lacks(report + " " + report.findings(), "etcd members");
             assertEquals("fix-login", firstAction(report).id());
-            says(kha.status(CLUSTER).health(), "DEGRADED, can take 1 failure: kha could not check h1");
+            says(kha.status(CLUSTER).health(), "UNKNOWN, can take 1 failure: kha could not check h1");
         }
         fleet.host("h3").stop("kubelet.service");
         lacks(verified(CLUSTER, "cause: h1, h2"), "DOWN", "is down");

@@ -108,7 +108,7 @@ class HealthTest {
         fleet.crash(fleet.host("h1"));
         kha.apply(kha.plan(two)).orThrow();
         is(two, "DEGRADED, can take no failure: it has 2 etcd members and needs both");
-        assertTrue(kha.verify(two).toString().startsWith("healthy: "), "as scripts expect");
+        assertFalse(kha.verify(two).healthy());
         var drill = kha.drill(two, d -> d.parts(Drill.SCHEDULER));
         var why = "etcd has 2 members, and would lose its quorum";
         says(drill, "Skipped etcd: " + why);
@@ -176,7 +176,7 @@ class HealthTest {
         Stream.of("h2", "h3").forEach(it -> fleet.host(it).stop("kha-keepalived.service"));
         is(units, "DEGRADED, can take no failure: 1 of 3 load balancers work");
         fleet.host("h1").stop("kha-keepalived.service");
-        is(units, "API DOWN: the endpoint 10.0.0.80:8443 does not answer");
+        is(units, "DEGRADED, can take no failure: the endpoint 10.0.0.80:8443 does not answer");
     }
 
     @Test
@@ -221,7 +221,7 @@ class HealthTest {
         fleet.advance(Duration.ofMinutes(1));
         says(kha.verify(moved).findings(), "the apiserver is not ready");
         vip.masters().forEach(it -> fleet.host(it.name()).stop("kha-keepalived.service"));
-        is(moved, "API DOWN: the endpoint 10.0.0.80:8443 does not answer");
+        is(moved, "DEGRADED, can take no failure: the endpoint 10.0.0.80:8443 does not answer");
         says(kha.verify(moved), "does not answer at the endpoint in use, 10.0.0.80:8443");
     }
 

@@ -12,10 +12,12 @@ import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Diagnostic;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Fix;
 import io.kha.Gate;
+import io.kha.Health.State;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.Kha;
@@ -96,7 +98,14 @@ class RepairTest {
         var again = kha.plan(wanted);
         assertTrue(again.isUpToDate(), again::diff);
         var report = kha.verify(wanted);
-        assertTrue(report.healthy(), report::toString);
+        boolean spareIsOut = wanted.outForRepair().stream()
+                .anyMatch(it ->
+                        wanted.masters().contains(it) || wanted.etcdMembers().contains(it));
+        assertEquals(
+                spareIsOut ? State.DEGRADED : State.HEALTHY,
+                report.health().orElseThrow().state(),
+                report::toString);
+        assertTrue(report.findings().stream().noneMatch(Diagnostic::isError), report::toString);
         return plan;
     }
 

@@ -92,7 +92,8 @@ class RootCauseTest extends WithSnapshots {
         says(" consequences)", report);
         assertFalse(report.toString().contains("nodes/healthy"), report::toString);
         says("kubelet/starts ip-10-0-0-6: ", report.findings());
-        says("nodes/healthy ip-10-0-0-6: ", report.findings());
+        says("nodes/healthy (ip-10-0-0-6: ", report.findings());
+        assertEquals(2, report.findings().size());
         host(5).stop("kha-nginx.service");
         says("proxy for the API does not run", kha.verify(cluster));
         apply(kha.plan(cluster));

@@ -34,13 +34,13 @@ public final class Reports {
         return of(checks, new RootCauses(found, List.of(), List.of(), Map.of()), Optional.empty(), "");
     }
 
-    /** Adds checks whose findings explain no others. Each of their errors degrades the cluster's health. */
+    /** Adds checks whose findings explain no others. Their errors count for the cluster's health, unless that is unknown. */
     public static Report plus(Report report, List<String> checks, List<Finding> found, Cluster cluster) {
         var more = of(checks, new RootCauses(found, cluster.hosts(), List.of(), Map.of()), Optional.empty(), "");
         return new Report(
                 Lists.concat(report.checks(), checks),
                 Lists.concat(report.findings(), more.findings()),
-                report.health().map(it -> Verdict.with(it, !more.healthy(), false)),
+                report.health().map(it -> it.state() == Health.State.UNKNOWN ? it : Verdict.with(it, found)),
                 report.rootCause().or(more::rootCause),
                 Lists.concat(report.groups(), more.groups()).stream()
                         .sorted(Comparator.comparing(

@@ -69,7 +69,7 @@ public final class DrillRun {
         this.switches = new Switches(target, drill);
     }
 
-    /** Fails, changing nothing, if a cluster is not healthy. */
+    /** Fails, changing nothing, if verify finds an error. */
     public static Report requireHealthy(DrillTarget target) throws InterruptedException {
         for (var host : target.cluster().outForRepair()) {
             if (Where.mastersAndEtcd(target.cluster()).contains(host)) {
@@ -78,7 +78,7 @@ public final class DrillRun {
             }
         }
         var report = target.verify();
-        if (!report.healthy()) {
+        if (!isSound(report)) {
             var verdict = target.cluster().name() + " is not healthy, so nothing was stopped";
             throw new KhaException(
                     report.diagnostics(),
@@ -87,6 +87,11 @@ public final class DrillRun {
                     new Unhealthy(verdict, report));
         }
         return report;
+    }
+
+    /** Asks for less than health, because a drill also measures a cluster with two etcd members, or with an edit that is not applied. */
+    private static boolean isSound(Report report) {
+        return errors(report).findAny().isEmpty();
     }
 
     private static Stream<Diagnostic> errors(Report report) {
@@ -191,7 +196,7 @@ public final class DrillRun {
                     leader(Leader.CONTROLLER_MANAGER); // for the time line, as all others
                     var report = target.verifyAgain();
                     health = report.health();
-                    return Optional.of(report).filter(Report::healthy);
+                    return Optional.of(report).filter(DrillRun::isSound);
                 })
                 .isPresent();
         if (!healthy && cancellation.isCancelled()) {
@@ -200,7 +205,7 @@ public final class DrillRun {
                     "the drill was cancelled before kha could confirm that the cluster is healthy again");
         } else if (!healthy) {
             var last = target.verify();
-            var code = last.healthy() ? ErrorCode.WAIT_TIMED_OUT : ErrorCode.likelyCause(last.diagnostics());
+            var code = isSound(last) ? ErrorCode.WAIT_TIMED_OUT : ErrorCode.likelyCause(last.diagnostics());
             var findings = errors(last).map(Diagnostic::toString).collect(Collectors.joining("; "));
             act.error(
                     code,

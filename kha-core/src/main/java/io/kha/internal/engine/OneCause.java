@@ -9,14 +9,20 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** The findings of a report. A cause has one finding, which names the checks that it has hindered, and what else is wrong with a silent host. */
 final class OneCause {
-    private record Told(Finding finding, Set<String> hindered, List<String> following) {
+    private record Told(Finding finding, Set<String> hindered, List<Finding> following) {
+        /** A host that kha cannot read has failed if other checks have seen it fail. */
         Finding explained() {
-            return finding.explaining(hindered.size(), listed("so these checks could not be made: ", hindered))
-                    .explaining(following.size(), listed("this may also explain what these checks found: ", following));
+            var judged = following.stream().anyMatch(Finding::isFault) ? finding.as(Finding.Kind.NONE) : finding;
+            var found = following.stream()
+                    .map(it -> it.diagnostic().check() + " (" + it.diagnostic().what() + ")")
+                    .toList();
+            return judged.explaining(hindered.size(), listed("so these checks could not be made: ", hindered))
+                    .explaining(following.size(), listed("this may also explain what these checks found: ", found));
         }
     }
 
@@ -25,7 +31,7 @@ final class OneCause {
 
     /** Adds the finding that a check itself is at fault. */
     void add(Diagnostic finding) {
-        add(new Finding(finding.withCode(ErrorCode.INVALID_RECIPE)));
+        add(new Finding(finding.withCode(ErrorCode.INVALID_RECIPE), Finding.Kind.UNREAD));
     }
 
     /** Adds what a check has found. */
@@ -33,7 +39,7 @@ final class OneCause {
         var it = finding.diagnostic();
         var silent = byCause.get(it.host());
         if (silent != null) {
-            silent.following().add(it.check() + " (" + it.what() + ")");
+            silent.following().add(finding);
         } else if (!finding.cause().isEmpty()) {
             add(finding.cause(), finding);
         } else {
@@ -51,6 +57,11 @@ final class OneCause {
         } else if (!first.finding().diagnostic().check().equals(check)) {
             first.hindered().add(check);
         }
+    }
+
+    /** Counts whatever has one cause from now on as a consequence of another, which has its finding already. */
+    void derive(String cause, String from) {
+        byCause.put(cause, Objects.requireNonNull(byCause.get(from)));
     }
 
     List<Finding> classified() {

@@ -66,15 +66,17 @@ final class Redundancy {
     Health health() {
         var etcd = etcd();
         var apiservers = onMasters(HealthPart.APISERVER, "apiserver");
-        var endpoint = told(HealthPart.ENDPOINT);
-        if (apiservers.working() == 0 && !endpoint.containsValue(true)) {
+        if (!serves()) {
             return withoutApi(etcd, apiservers);
         }
         var inUse = usesEndpoint()
-                ? Map.of(cluster.endpoint().hostPort(), !endpoint.containsValue(false))
+                ? Map.of(
+                        cluster.endpoint().hostPort(),
+                        !told(HealthPart.ENDPOINT).containsValue(false))
                 : told(HealthPart.OTHER_ENDPOINT);
         if (inUse.containsValue(false)) {
-            return down("the endpoint " + String.join(", ", inUse.keySet()) + " does not answer");
+            var silent = "the endpoint " + String.join(", ", inUse.keySet()) + " does not answer";
+            return new Health(State.DEGRADED, OptionalInt.of(0), silent, differs());
         }
         var groups = new ArrayList<>(List.of(etcd, apiservers));
         groups.add(onMasters(Leader.CONTROLLER_MANAGER, "controller manager"));
@@ -104,10 +106,10 @@ final class Redundancy {
                 .map(names -> names + " cannot write to a disk")
                 .or(failed::findFirst)
                 .or(this::otherTrouble);
-        if (trouble.isEmpty()
-                && status.hosts().stream().allMatch(host -> host.ready().isEmpty())) {
+        if (trouble.isEmpty() && !Verdict.hasNodes(status)) {
             return unknown();
         }
+        var state = trouble.isPresent() ? State.DEGRADED : unread(groups).isPresent() ? State.UNKNOWN : State.HEALTHY;
         trouble = trouble.or(() -> unread(groups));
         var limit = Optional.of(
                         uncounted
@@ -119,10 +121,17 @@ final class Redundancy {
                         .filter(_ ->
                                 usesEndpoint() && !told(HealthPart.NO_PROVIDER).isEmpty()));
         return new Health(
-                trouble.isPresent() ? State.DEGRADED : State.HEALTHY,
+                state,
                 known ? OptionalInt.of(least) : OptionalInt.empty(),
                 Stream.concat(limit.stream(), trouble.stream()).distinct().collect(Collectors.joining("; ")),
                 differs());
+    }
+
+    /** Whether anything shows that the API serves. Hosts and the API are read at different times, so one witness outweighs all others. */
+    private boolean serves() {
+        return Verdict.hasNodes(status)
+                || Stream.of(HealthPart.SERVES, HealthPart.APISERVER, HealthPart.ENDPOINT)
+                        .anyMatch(it -> told(it).containsValue(true));
     }
 
     /** The hosts that hold somebody else's endpoint, and the apiservers that it leads to. */
@@ -152,8 +161,16 @@ final class Redundancy {
     private Optional<String> unread(List<Group> groups) {
         var unknown = groups.stream().filter(group -> group.working() < group.all());
         return hosts(host -> !host.reachable() || told(HealthPart.UNREAD).containsKey(host.name()))
-                .map(names -> "kha could not check " + names)
+                .map(names -> "kha could not check " + names
+                        + refusal().map(": "::concat).orElse(""))
                 .or(() -> unknown.map(Group::words).findFirst());
+    }
+
+    /** Why the first host that is up does not let kha read it. */
+    private Optional<String> refusal() {
+        return told(HealthPart.NO_LOGIN).keySet().stream()
+                .findFirst()
+                .map(name -> status.host(name).unreachableReason());
     }
 
     /** Names those of the hosts in service that meet a condition. */
@@ -174,7 +191,11 @@ final class Redundancy {
         boolean witnessed = told(Leader.ETCD).containsValue(false)
                 || status.etcd().stream().anyMatch(member -> !member.healthy().orElse(true))
                 || (leader.known() && leader.hosts().isEmpty());
-        if (witnessed && etcd.working() == 0 && etcd.mostSpare() < 0) {
+        // A member that is down says nothing of those that kha cannot read, unless an apiserver fails too.
+        boolean confirmed = told(HealthPart.APISERVER).containsValue(false)
+                || Verdict.voters(status).stream()
+                        .allMatch(member -> member.healthy().isPresent());
+        if (witnessed && confirmed && etcd.working() == 0 && etcd.mostSpare() < 0) {
             return down("etcd has no quorum");
         }
         if (told(HealthPart.APISERVER).containsValue(false) && apiservers.mostSpare() < 0) {
@@ -188,7 +209,8 @@ final class Redundancy {
     }
 
     private Health unknown() {
-        return new Health(State.UNKNOWN, OptionalInt.empty(), "kha could not ask the API", differs());
+        var reason = refusal().flatMap(_ -> unread(List.of())).orElse("kha could not ask the API");
+        return new Health(State.UNKNOWN, OptionalInt.empty(), reason, differs());
     }
 
     private Health down(String reason) {
@@ -259,7 +281,8 @@ final class Redundancy {
         var kubelets = new HashMap<String, String>();
         status.hosts().forEach(host -> host.kubelet().ifPresent(version -> kubelets.put(host.name(), version)));
         kubelets.keySet().removeAll(told(HealthPart.KEPT_KUBELET).keySet());
-        return !unjoined.isEmpty()
+        cluster.outForRepair().forEach(host -> kubelets.remove(host.name()));
+        return status.hosts().stream().anyMatch(host -> unjoined.contains(host.name()) && !host.outForRepair())
                 || !usesEndpoint()
                 || status.otherNodes().stream().anyMatch(HostStatus::leaving)
                 || cluster.hosts().stream()

@@ -28,4 +28,21 @@ public final class Statuses {
                 SafeDefault.missing(cluster).stream().toList(),
                 read.apiVersion().flatMap(EndOfLife::of).filter(day -> !day.isAfter(at)));
     }
+
+    /** The same status with the health that checks have found. */
+    static ClusterStatus judged(ClusterStatus it, Health health) {
+        return new ClusterStatus(
+                it.cluster(),
+                it.at(),
+                health,
+                it.leaders(),
+                it.hosts(),
+                it.otherNodes(),
+                it.etcd(),
+                it.certificates(),
+                it.unfinished(),
+                it.unknown(),
+                it.diagnostics(),
+                it.endOfLife());
+    }
 }

@@ -5,6 +5,7 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Secret;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Scope;
@@ -12,6 +13,7 @@ import io.kha.internal.util.Lists;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import io.kha.transport.Reply;
@@ -23,6 +25,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads hosts and the cluster's API into facts, in one remote execution a host. */
 final class Survey {
     static final Read.File ADMIN = Read.secret(Kubeconfig.ADMIN);
+
+    private static final Read.Command USER = Read.command("id", "-u");
 
     private final Cluster cluster;
     private final Connections connections;
@@ -40,6 +45,7 @@ final class Survey {
     private final OwnerCheck owners;
     private final Outages outages;
     private final Set<Graph.Node> refreshed = new HashSet<>();
+    private final Set<Host> knownAsRoot = new HashSet<>(Set.of(Fleet.API));
 
     @Nullable
     private final ClusterApi api;
@@ -160,17 +166,13 @@ final class Survey {
         if (cluster.masters().contains(host) && !facts.asked(host).containsAll(MastersRecord.reads(cluster))) {
             all.addAll(MastersRecord.reads(cluster));
         }
-        var batch = Batch.reading(List.copyOf(all));
+        var asking = new LinkedHashSet<>(all);
+        if (!knownAsRoot.contains(host)) {
+            asking.add(USER);
+        }
+        var batch = Batch.reading(List.copyOf(asking));
         if (host.equals(Fleet.API) && kubeconfigs().isEmpty()) {
-            var silent = cluster.masters().stream()
-                    .filter(master -> facts.silence(master) != null)
-                    .findFirst();
-            facts.silent(
-                    host,
-                    silent.map(master -> facts.trouble(master).code()).orElse(ErrorCode.NOT_BUILT),
-                    silent.isEmpty()
-                            ? "no master has a control plane yet"
-                            : "no master that answers has a control plane");
+            withoutKubeconfig();
             then.run();
             return;
         }
@@ -180,8 +182,11 @@ final class Survey {
             if (reply != null && outdated.getAsBoolean()) {
                 submit(host, reads, then, again);
                 return;
+            } else if (reply != null && isUnprivileged(reply)) {
+                facts.silent(host, notRoot(host));
             } else if (reply != null) {
-                facts.answered(host, asked, batch.reads(), reply.answers());
+                knownAsRoot.add(host);
+                facts.answered(host, asked, all, reply.answers());
             } else if (again && !outages.gaveUp(host)) {
                 submit(host, reads, then, false);
                 return;
@@ -190,6 +195,49 @@ final class Survey {
             }
             then.run();
         });
+    }
+
+    /** To a user other than root, private files look absent and probes fail, so none of its answers may be used. */
+    private static boolean isUnprivileged(Reply reply) {
+        return reply.answers().get(USER) instanceof CommandAnswer id
+                && id.ok()
+                && id.out().strip().matches("[1-9]\\d*");
+    }
+
+    private TransportException notRoot(Host host) {
+        return new TransportException(
+                TransportException.Kind.REFUSED,
+                host.name(),
+                "commands do not run as root (connect as root or with sudo: " + Remedy.SUDO.in(cluster.wording())
+                        + ")");
+    }
+
+    /** Notes why the API cannot be asked. The cluster is only known not to be built if every master was read. */
+    private void withoutKubeconfig() {
+        var silent = cluster.masters().stream()
+                .filter(master -> facts.silence(master) != null)
+                .findFirst();
+        if (silent.isPresent()) {
+            facts.silent(
+                    Fleet.API, facts.trouble(silent.get()).code(), "kha could not read a kubeconfig on any master");
+        } else if (unreadMaster().isPresent()) {
+            facts.silent(
+                    Fleet.API,
+                    ErrorCode.UNREADABLE_STATE,
+                    "kha cannot read " + ADMIN.path() + " on " + unreadMaster().get());
+        } else {
+            facts.silent(Fleet.API, ErrorCode.NOT_BUILT, "no master has a control plane yet");
+        }
+    }
+
+    /** A master that may have a kubeconfig which kha could not read, if no other has one. */
+    Optional<Host> unreadMaster() {
+        return cluster.masters().stream()
+                .filter(master -> facts.leftOut(master) == null && facts.find(master, ADMIN) == null)
+                .filter(master ->
+                        facts.silence(master) != null || facts.asked(master).contains(ADMIN))
+                .filter(_ -> kubeconfigs().isEmpty())
+                .findFirst();
     }
 
     /** Returns the work of executing a batch on a host or on the API. Must be called on the deciding thread, because it uses the facts. */

@@ -74,15 +74,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         status.addReads(wanted);
         survey.read(wanted);
         var fleet = new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, now);
-        for (var host : wanted.keySet()) {
-            var silence = facts.silence(host);
-            if (silence != null && !cluster.leaving().contains(host)) { // a leaving host may well be gone
-                findings.add(
-                        host.name(),
-                        silent(host, silence)
-                                .map(own -> own.withCode(facts.trouble(host).code())));
-            }
-        }
+        addSilent(wanted.keySet(), findings);
         var renamed = new LinkedHashMap<Host, List<Read<?>>>();
         fleet.cluster().masters().forEach(master -> renamed.put(master, facts.unaskedUnderKeptNames(master)));
         renamed.values().removeIf(List::isEmpty);
@@ -105,12 +97,44 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 .map(inUse -> inUse.judged(findings.classified(), checks, facts))
                 .orElseGet(findings::classified);
         var clean = withoutNewHosts(judged, asked, live).stream()
+                .map(found -> found.is(Kind.NO_QUORUM) && Verdict.hasNodes(live) ? refuted(found.diagnostic()) : found)
                 .map(found -> found.redacted(facts.redactor()::clean))
                 .toList();
         var causes = causes(explain.apply(clean), asked);
         var health = Verdict.of(live, this::hasJoined, clean);
         var ids = checks.stream().map(Check::id).toList();
-        return new Engine.Examined(Reports.of(ids, causes, Optional.of(health), leaders), live);
+        return new Engine.Examined(
+                Reports.of(ids, causes, Optional.of(health), leaders), Statuses.judged(live, health));
+    }
+
+    /** Adds a finding for each host that does not answer. The API has none of its own while kha cannot read the masters' kubeconfigs. */
+    private void addSilent(Set<Host> hosts, OneCause findings) throws InterruptedException {
+        var unread = survey.unreadMaster();
+        for (var host : hosts) {
+            var silence = facts.silence(host);
+            boolean follows = host.equals(Fleet.API) && unread.isPresent();
+            if (silence != null && !follows && !cluster.leaving().contains(host)) { // a leaving host may well be gone
+                findings.add(
+                        host.name(),
+                        silent(host, silence)
+                                .map(own -> own.withCode(facts.trouble(host).code())));
+            }
+        }
+        unread.ifPresent(master -> {
+            try {
+                facts.get(master, Survey.ADMIN);
+            } catch (UnknownRead u) {
+                findings.derive(Fleet.API.name(), unread(ANSWERS, u, findings));
+            }
+        });
+    }
+
+    /** Withdraws the diagnosis of a lost quorum, and its advice. The members may have been read one by one while each restarted. */
+    private static Finding refuted(Diagnostic lost) {
+        var what = "no etcd member was healthy when kha read its host, but the API has answered since";
+        var remedy = "verify again; if the error stays, read the members' logs on the hosts";
+        var it = Diagnostic.finding(Diagnostic.Severity.ERROR, lost.check(), "", what, remedy);
+        return new Finding(Retry.first(it.withText(what, lost.details())).withCode(ErrorCode.ETCD_PROBLEM));
     }
 
     private RootCauses causes(List<Finding> classified, List<Check> asked) {
@@ -161,10 +185,13 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var remedy = causes.isEmpty() ? remedy(host) : Remedies.manual("fix that cause");
         boolean canLeave = FailureRemedies.canLeave(host, cluster, facts);
         var repair = Remedies.alternative("; ", "during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host));
-        var finding = new Finding(remedy.and(
-                        ", then verify again",
-                        repair.and(FailureRemedies.ifLost(host, cluster)).when(canLeave))
-                .to(what.withCheck(ANSWERS), cluster.wording()));
+        var finding = new Finding(
+                remedy.and(
+                                ", then verify again",
+                                repair.and(FailureRemedies.ifLost(host, cluster))
+                                        .when(canLeave))
+                        .to(what.withCheck(ANSWERS), cluster.wording()),
+                Kind.UNREAD);
         if (api) {
             var next = remedy.or(Remedy.DIAGNOSE, " collects the logs");
             return finding.root(
@@ -251,18 +278,23 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                         "list the files, commands and objects that the check needs in Check.reads, and ask for the same ones on every call"));
     }
 
-    private static void unread(String check, UnknownRead u, OneCause findings) {
+    /** Adds a read that failed, and returns its cause. A host has one such finding, which names the other checks that could not be made. */
+    private static String unread(String check, UnknownRead u, OneCause findings) {
         var host = u.host().name();
         var what = "cannot read " + ReadName.of(u.read()) + (u.words().isEmpty() ? "" : ": " + u.words());
+        var cause = u.why() == UnknownRead.Why.UNREACHABLE ? host : host + " " + u.why();
         findings.add(
-                u.why() == UnknownRead.Why.UNREACHABLE ? host : host + " " + what,
-                new Finding(Retry.after(Diagnostic.finding(
-                                Diagnostic.Severity.ERROR,
-                                check,
-                                host,
-                                what,
-                                FailureRemedies.of(u) + ", then verify again"))
-                        .withCode(u.code())));
+                cause,
+                new Finding(
+                        Retry.after(Diagnostic.finding(
+                                        Diagnostic.Severity.ERROR,
+                                        check,
+                                        host,
+                                        what,
+                                        FailureRemedies.of(u) + ", then verify again"))
+                                .withCode(u.code()),
+                        Kind.UNREAD));
+        return cause;
     }
 
     private void readFurther(Check check, Fleet fleet) throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import io.kha.Diagnostic.Severity;
 import io.kha.Host;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Finding.Kind;
@@ -11,9 +12,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
-/** The findings of a report as people read them: root causes first, consequences counted, and equal ones once. Immutable. */
+/** The findings of a report as people read them: root causes first, each symptom under its cause, and equal ones once. Immutable. */
 public final class RootCauses {
     /** The place of a plan's warning that names a root cause. It has a space, so it is no host's name. */
     public static final String IN_PLAN = "root cause";
@@ -31,52 +31,72 @@ public final class RootCauses {
         this.placeholders = HostPlaceholders.of(hosts);
         this.central = Lists.with(central, Fleet.API).stream().map(Host::name).toList();
         this.dependent = Map.copyOf(dependent);
-        this.classified = withLostFilesOnce(classified);
+        this.classified = folded(withUnappliedJudged(classified));
     }
 
     /** The findings that no other explains, the most urgent first. Those that differ only in their host form a group. */
     public List<List<Finding>> groups() {
-        return List.copyOf(Lists.grouped(folded(causesFirst()), this::onAnyHost).values());
+        return List.copyOf(Lists.grouped(byUrgency(classified), this::onAnyHost).values());
     }
 
-    /** Makes what follows from a lost file a detail of that finding, because no other remedy would help. */
-    private List<Finding> withLostFilesOnce(List<Finding> classified) {
-        var rest = new ArrayList<>(classified);
-        for (var lost : classified.stream().filter(it -> it.is(Kind.LOST_FILE)).toList()) {
-            var following = rest.stream().filter(it -> explains(lost, it)).toList();
-            rest.removeAll(following);
-            rest.set(rest.indexOf(lost), lost.explaining(following));
+    /** What only the history shows is an error if errors follow from it. Otherwise it is left out if another finding tells more. */
+    private List<Finding> withUnappliedJudged(List<Finding> all) {
+        var judged = new ArrayList<Finding>();
+        boolean told = all.stream()
+                .anyMatch(it -> (it.is(Kind.DIFFERS) && !it.is(Kind.UNAPPLIED))
+                        || it.is(Kind.UNBUILT)
+                        || it.rank() == Rank.OPERATION);
+        for (var finding : all) {
+            if (!finding.is(Kind.UNAPPLIED)) {
+                judged.add(finding);
+                continue;
+            }
+            var error = finding.map(it -> it.as(Severity.ERROR, it.where()));
+            if (all.stream()
+                    .anyMatch(it -> isError(it)
+                            && explains(error, it)
+                            && all.stream().noneMatch(other -> explains(other, it)))) {
+                judged.add(error);
+            } else if (!told) {
+                judged.add(finding);
+            }
+        }
+        return judged;
+    }
+
+    /** Makes each symptom a detail of its most urgent cause, without its remedy, because only that of the cause helps. */
+    private List<Finding> folded(List<Finding> findings) {
+        var rest = new ArrayList<>(findings);
+        var later = new ArrayList<>(byUrgency(findings));
+        while (!later.isEmpty()) {
+            var root = later.removeFirst();
+            // What follows from these may be more urgent, but no other remedy helps with it.
+            boolean first = root.is(Kind.LOST_FILE) || root.is(Kind.UNAPPLIED);
+            var following = rest.stream()
+                    .filter(it -> explains(root, it) && (first || later.contains(it)))
+                    .toList();
+            if (rest.contains(root) && !following.isEmpty()) {
+                rest.removeAll(following);
+                rest.set(rest.indexOf(root), root.explaining(following));
+            }
         }
         return List.copyOf(rest);
     }
 
-    /** The findings in their order, except that the root cause is first, and every cause is ahead of the findings that it explains. */
+    /** The findings in their order, except that the root cause is first. */
     public List<Finding> causesFirst() {
         var ordered = new ArrayList<>(classified);
-        var roots = folded(classified);
-        roots.stream()
+        byUrgency(classified).stream()
                 .limit(1)
                 .filter(root -> isError(root) && root.rank() != Rank.NONE)
                 .filter(root -> root.rank() != Rank.QUORUM) // the findings ahead of it are its causes
-                .forEach(root -> ordered.addFirst(ordered.remove(indexOf(root, ordered))));
-        for (var root : roots) {
-            int at = indexOf(root, ordered);
-            IntStream.range(0, at)
-                    .filter(earlier -> explains(root, ordered.get(earlier)))
-                    .findFirst()
-                    .ifPresent(earlier -> ordered.add(earlier, ordered.remove(at)));
-        }
+                .forEach(root -> ordered.addFirst(ordered.remove(ordered.indexOf(root))));
         return ordered;
-    }
-
-    /** A root differs from the listed finding by its count of consequences. */
-    private static int indexOf(Finding root, List<Finding> all) {
-        return all.stream().map(Finding::listed).toList().indexOf(root.listed());
     }
 
     /** The most urgent error, and the findings of other hosts with the same cause. Empty without an error or without hosts. */
     public List<Finding> mostUrgent() {
-        var shown = folded(causesFirst());
+        var shown = byUrgency(classified);
         if (placeholders.addresses().isEmpty() || shown.isEmpty() || !isError(shown.getFirst())) {
             return List.of();
         }
@@ -88,20 +108,10 @@ public final class RootCauses {
         return placeholders;
     }
 
-    private List<Finding> folded(List<Finding> findings) {
-        var ordered = findings.stream()
+    private List<Finding> byUrgency(List<Finding> findings) {
+        return findings.stream()
                 .sorted(Comparator.comparingInt(this::urgency).thenComparing(Finding::rank))
                 .toList();
-        var shown = new ArrayList<Finding>();
-        for (var finding : ordered) {
-            IntStream.range(0, shown.size())
-                    .filter(at -> explains(shown.get(at), finding))
-                    .findFirst()
-                    .ifPresentOrElse(
-                            at -> shown.set(at, shown.get(at).explaining(1 + finding.explained(), "")),
-                            () -> shown.add(finding));
-        }
-        return shown;
     }
 
     /** What is wrong with the control plane comes before what is wrong with a worker. */
@@ -129,11 +139,18 @@ public final class RootCauses {
         return switch (root.rank()) {
             case OPERATION -> follows && rank != Rank.RUNTIME;
             case QUORUM -> false; // it has taken in its consequences, and what is left may be its cause
-            case COMPONENT -> there && other.is(Kind.NEEDS_QUORUM);
+            case COMPONENT -> there && (other.is(Kind.NEEDS_QUORUM) || other.is(Kind.SYMPTOM));
+            // A master that restarts also fails requests about other hosts. A cause that a host shows is more exact.
+            case UNFINISHED ->
+                follows
+                        && (rank == Rank.NONE
+                                ? there || !Collections.disjoint(cause.hosts(), central)
+                                : there && rank == Rank.COMPONENT && !other.hasOwnCause());
             // Units such as keepalived or an external etcd need no kubelet, so they fail for reasons of their own.
             case SETTING, RUNTIME, KUBELET ->
                 there
                         && (stopped
+                                || other.is(Kind.SYMPTOM)
                                 || dependent.getOrDefault(other.diagnostic().check(), false)
                                 || cause.what().equals(other.summary().what()));
             default -> there && follows;

@@ -3,8 +3,10 @@ package io.kha.internal.model;
 import io.kha.ClusterStatus;
 import io.kha.EtcdMemberStatus;
 import io.kha.Health;
+import io.kha.Health.State;
 import io.kha.HostStatus;
 import io.kha.internal.step.Finding;
+import io.kha.internal.step.Finding.Kind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,27 +17,44 @@ import java.util.stream.Collectors;
 public final class Verdict {
     private Verdict() {}
 
-    /** A host that has joined is not new, even if its Node is gone. */
+    /** Judges a cluster. A host that has joined is not new, even if its Node is gone. Without an answer of the API, a fault does not show
+     * that the rest still serves, so an unknown state stays unknown. */
     public static Health of(ClusterStatus status, Predicate<String> joined, List<Finding> findings) {
         var excused = new HashSet<>(unjoined(status));
         excused.removeIf(joined);
         status.hosts().stream().filter(HostStatus::outForRepair).forEach(host -> excused.add(host.name()));
-        boolean faults = findings.stream()
-                .filter(finding -> !finding.is(Finding.Kind.DIFFERS))
-                .map(Finding::diagnostic)
-                .anyMatch(found -> found.isError() && !excused.contains(found.host()));
-        boolean differences = findings.stream().anyMatch(finding -> finding.is(Finding.Kind.DIFFERS));
-        return with(status.health(), faults, differences);
+        boolean asked = hasNodes(status);
+        var judged = findings.stream()
+                .map(it -> it.diagnostic().isError()
+                                && excused.contains(it.diagnostic().host())
+                        ? it.as(Kind.DIFFERS)
+                        : it)
+                .filter(it -> asked || it.is(Kind.DIFFERS) || status.health().state() != State.UNKNOWN);
+        return with(status.health(), judged.toList());
     }
 
-    /** Adds what checks have found. A fault is an error that is more than a difference from the definition. */
-    public static Health with(Health live, boolean faults, boolean differences) {
-        boolean works = live.state() == Health.State.HEALTHY || live.state() == Health.State.DIFFERS;
+    /** Adds what checks have found. A fault counts before what could not be read, and that before a difference. */
+    public static Health with(Health live, List<Finding> findings) {
+        var state = live.state();
+        if (state != State.DOWN && findings.stream().anyMatch(Finding::isFault)) {
+            state = State.DEGRADED;
+        } else if (state != State.DOWN
+                && state != State.DEGRADED
+                && findings.stream()
+                        .anyMatch(it -> it.is(Kind.UNREAD) && it.diagnostic().isError())) {
+            state = State.UNKNOWN;
+        }
+        boolean unexplained = state == State.UNKNOWN && live.state() != State.UNKNOWN;
         return new Health(
-                works && faults ? Health.State.DEGRADED : live.state(),
+                state,
                 live.failuresTolerated(),
-                live.reason(),
-                live.differs() || differences);
+                unexplained ? "kha could not make all checks" : live.reason(),
+                live.differs() || findings.stream().anyMatch(it -> it.is(Kind.DIFFERS)));
+    }
+
+    /** Whether the API has answered with the list of nodes, which it cannot do without etcd's quorum. */
+    public static boolean hasNodes(ClusterStatus status) {
+        return status.hosts().stream().anyMatch(host -> host.ready().isPresent());
     }
 
     /** The hosts of the definition that are known to have no Node, no apiserver and no vote in etcd. */

@@ -32,6 +32,13 @@ public record DrillTarget(
         return Verification.of(engine, cluster, inventory, checks, parts);
     }
 
+    /** The whole status, with the health that {@link #verify} finds. */
+    public ClusterStatus status() throws InterruptedException {
+        return engine.examine(
+                        cluster, inventory, checks, parts, found -> Verification.explained(found, cluster, checks))
+                .status();
+    }
+
     /** For a wait: without the check that lists all pods, whose ports a drill does not change. */
     public Report verifyAgain() throws InterruptedException {
         var light = checks.stream().filter(check -> !check.id().equals(ServedPorts.CHECK));

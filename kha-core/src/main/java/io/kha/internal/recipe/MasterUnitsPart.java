@@ -83,8 +83,11 @@ final class MasterUnitsPart implements HealthPart {
                 status.instance(UNLISTED, name, false);
             }
         }
-        if (!fleet.answers(Fleet.API) && seen.get(Roles.KUBELET).exists()) {
-            var answer = seen.get(readiness(seen.host(), cluster));
+        var answer = seen.get(readiness(seen.host(), cluster));
+        if (answer.ok()) {
+            status.instance(SERVES, name, true);
+        }
+        if (!fleet.answers(Fleet.API) && (answer.ok() || seen.get(Roles.KUBELET).exists())) {
             // Without kubectl or a login that works, the answer says nothing of the apiserver.
             if (answer.exit() != CommandAnswer.NO_PROGRAM
                     && Stream.of("must be logged in", Kubeconfig.ADMIN).noneMatch(answer.err()::contains)) {

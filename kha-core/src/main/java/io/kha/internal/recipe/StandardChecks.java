@@ -81,7 +81,8 @@ public final class StandardChecks {
                 new ChartsCheck(),
                 new NetworkReady.Check(),
                 new HardeningHolds(),
-                new RotationCheck());
+                new RotationCheck(),
+                new AppliedCheck());
     }
 
     /** The parts of a status that need no Kubernetes API. */

@@ -86,7 +86,7 @@ final class UnfinishedPart implements StatusPart {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Lists.concat(Roles.reads(), RestoreProgress.READS));
         reads.addAll(List.of(VersionsCheck.kubeletRead(scope.cluster()), KubeletSkew.ADOPTED));
-        ALL.forEach(work -> work.markers.forEach(marker -> reads.add(marker.read())));
+        reads.addAll(markers());
         return scope.cluster().masters().contains(scope.host())
                 ? Lists.concat(reads, Pending.versionReads(), History.READS, StaleMasters.READS)
                 : reads;
@@ -131,6 +131,14 @@ final class UnfinishedPart implements StatusPart {
                 .filter(last -> !last.ended())
                 .ifPresent(last -> found.add(
                         "apply", List.of(), Highlights.named(last) + " has not finished", VersionsCheck.remedy(fleet)));
+    }
+
+    /** The markers of work that has begun on a host. */
+    static List<Read.File> markers() {
+        return ALL.stream()
+                .flatMap(work -> work.markers.stream())
+                .map(Unfinished::read)
+                .toList();
     }
 
     /** The definition may have been reverted, and no control plane may have the new version yet. */

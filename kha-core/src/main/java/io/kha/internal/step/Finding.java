@@ -35,6 +35,12 @@ public record Finding(
         OTHER_ENDPOINT,
         /** A kind of {@link #DIFFERS}: the cluster has a version that an apply cannot take back. */
         OLD_DEFINITION,
+        /** A kind of {@link #DIFFERS} that only the history shows: an edit that is not applied, or an apply that has not finished. */
+        UNAPPLIED,
+        /** kha could not read something, which is then neither known to work nor known to fail. */
+        UNREAD,
+        /** It only says what follows from the failures of its hosts, so any cause on them explains it. */
+        SYMPTOM,
         /** The definition has a member that etcd has removed. */
         REMOVED_MEMBER,
         /** The host has no Node. If it has yet to join, nothing else that fails to run there is news. */
@@ -65,6 +71,8 @@ public record Finding(
         KUBELET,
         /** A component of the control plane fails. */
         COMPONENT,
+        /** An apply has stopped in the middle of its work on a host. */
+        UNFINISHED,
         /** Not known to cause anything else. */
         NONE
     }
@@ -99,7 +107,10 @@ public record Finding(
     }
 
     public boolean is(Kind other) {
-        return kind == other || ((kind == Kind.OTHER_ENDPOINT || kind == Kind.OLD_DEFINITION) && other == Kind.DIFFERS);
+        return kind == other
+                || (other == Kind.DIFFERS
+                        && List.of(Kind.OTHER_ENDPOINT, Kind.OLD_DEFINITION, Kind.UNAPPLIED)
+                                .contains(kind));
     }
 
     /** The diagnostic's code, or else the one that follows from the kind or the check. */
@@ -107,7 +118,7 @@ public record Finding(
         return !diagnostic.code().equals(ErrorCode.UNKNOWN)
                 ? diagnostic.code()
                 : switch (kind) {
-                    case DIFFERS, OTHER_ENDPOINT, OLD_DEFINITION -> ErrorCode.DRIFT;
+                    case DIFFERS, OTHER_ENDPOINT, OLD_DEFINITION, UNAPPLIED -> ErrorCode.DRIFT;
                     case UNBUILT -> ErrorCode.NOT_BUILT;
                     case NO_QUORUM -> ErrorCode.ETCD_QUORUM;
                     default -> ErrorCodes.usual(diagnostic.check());
@@ -118,6 +129,20 @@ public record Finding(
     public Finding map(UnaryOperator<Diagnostic> change) {
         var it = change.apply(diagnostic);
         return new Finding(it, kind, cause, rank, rank == Rank.NONE ? summaryOf(it) : summary, consequences, explained);
+    }
+
+    public Finding as(Kind other) {
+        return new Finding(diagnostic, other, cause, rank, summary, consequences, explained);
+    }
+
+    /** Names the hosts behind a finding about the whole cluster, so that a cause on them explains it. */
+    public Finding on(List<String> hosts) {
+        return hosts.isEmpty() ? this : root(rank, hosts, summary);
+    }
+
+    /** Whether something is known to have failed. */
+    public boolean isFault() {
+        return diagnostic.isError() && !is(Kind.DIFFERS) && !is(Kind.UNREAD);
     }
 
     public Finding redacted(UnaryOperator<String> mask) {

@@ -7,6 +7,9 @@ public interface HealthPart extends StatusPart {
 
     String ENDPOINT = "endpoint";
 
+    /** Has an instance for each witness that the API serves: a master whose apiserver was ready when its host was read. */
+    String SERVES = "serves";
+
     /** The endpoint in use, if it is not the definition's. It counts as working unless it is known to be down. */
     String OTHER_ENDPOINT = "other endpoint";
 

@@ -43,6 +43,9 @@ public final class CertificatesCheck extends NamedCheck implements ClassifyingCh
     /** For certificates that are valid for less than 300 days, the warning begins with the last tenth of that time. */
     static final int PART = 10;
 
+    /** A certificate with less time left is an error, unless its lifetime is so short that not even the warning has begun. */
+    private static final Duration URGENT = Duration.ofDays(7);
+
     private static final Remedies APPLY = Remedy.APPLY.as("apply a plan");
     private static final String KUBERNETES = "/etc/kubernetes/";
     private static final String ETCD_CLIENT = PkiFiles.ETCD_CLIENT + PkiFiles.CERTIFICATE;
@@ -167,7 +170,7 @@ public final class CertificatesCheck extends NamedCheck implements ClassifyingCh
         return Optional.of(new Finding(
                 Reported.finding(
                         fleet,
-                        ended ? Severity.ERROR : Severity.WARNING,
+                        life.end().isAfter(fleet.now().plus(URGENT)) ? Severity.WARNING : Severity.ERROR,
                         id(),
                         host.name(),
                         "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),

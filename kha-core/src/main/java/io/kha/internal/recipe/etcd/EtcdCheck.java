@@ -195,9 +195,11 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
                     .map(what -> lost
                             ? new NoQuorum(fleet, dataless, unhealthy, starting).classified(what)
                             : new Finding(
-                                    onlyStarting
-                                            ? error(fleet, host, what, StartingMember.WAIT)
-                                            : error(host, what, "repair the unhealthy etcd members first")))
+                                            onlyStarting
+                                                    ? error(fleet, host, what, StartingMember.WAIT)
+                                                    : error(host, what, "repair the unhealthy etcd members first"),
+                                            host.isEmpty() ? Kind.SYMPTOM : Kind.UNREAD)
+                                    .on(List.copyOf(unhealthy.keySet())))
                     .ifPresent(classified::add);
         }
         return List.copyOf(classified);

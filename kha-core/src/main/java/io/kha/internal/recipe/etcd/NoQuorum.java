@@ -42,11 +42,12 @@ record NoQuorum(Fleet fleet, List<Diagnostic> dataless, Map<String, String> unhe
         var lost = new Finding(finding.withCheck(EtcdCheck.ID), Kind.NO_QUORUM);
         if (unread.isPresent() && fleet.answering(fleet.cluster().etcdMembers()).isEmpty()) {
             var what = "etcd's state is unknown, because no etcd host could be read";
+            // A report tells this together with the silence of that host.
+            var host = fleet.cluster().etcdMembers().getFirst().name();
             return new Finding(
-                            Reported.finding(fleet, finding.severity(), EtcdCheck.ID, "", what, unread.get())
-                                    .withCode(ErrorCode.ETCD_PROBLEM),
-                            Kind.NO_QUORUM)
-                    .root(Rank.COMPONENT);
+                    Reported.finding(fleet, finding.severity(), EtcdCheck.ID, host, what, unread.get())
+                            .withCode(ErrorCode.ETCD_PROBLEM),
+                    Kind.UNREAD);
         }
         return withCause(lost);
     }

@@ -58,6 +58,7 @@ public final class HostParts {
 
     // Faults, which a fleet in a directory does not keep.
     public transient boolean refusesLogin;
+    public transient Login login = Login.ROOT;
     public transient boolean hasDnsRecord = true;
     /** Whether what programs wrote was on disk when the power went. */
     public boolean flushed;

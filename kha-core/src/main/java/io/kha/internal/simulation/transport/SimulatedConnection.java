@@ -45,6 +45,7 @@ public final class SimulatedConnection extends BatchingConnection {
     @Override
     void begin() {
         requireOpen();
+        HostParts.of(host).login.require(host.name(), false);
         shared.traffic.begin(host.name());
     }
 
@@ -182,7 +183,7 @@ public final class SimulatedConnection extends BatchingConnection {
                 throw broken(fault, "the reads", PATIENCE);
             }
             for (var read : reads) {
-                var answer = answers.answer(host, read);
+                var answer = HostParts.of(host).login.answer(read, answers.answer(host, read));
                 if (answer != null) {
                     all.put(read, answer);
                 }
@@ -217,6 +218,7 @@ public final class SimulatedConnection extends BatchingConnection {
 
     private void lookAtLease(String holder, boolean breaking) {
         requireOpen();
+        HostParts.of(host).login.require(host.name(), true);
         requireDisk("the lease", PATIENCE);
         var fault = shared.faults.at(host.name(), Point.Kind.LEASE);
         requireOpen();

@@ -94,7 +94,7 @@ abstract class ApiCheck implements ClassifyingCheck, NeedsControlPlane {
             find(fleet.seen(Fleet.API), fleet, findings);
         } catch (UnexpectedAnswer e) {
             // An apiserver outlives its etcd, and then answers with errors. It gives the same status for every path.
-            var kind = e.status() == 429 || e.status() >= 500 ? Kind.NEEDS_QUORUM : Kind.NONE;
+            var kind = e.status() == 429 || e.status() >= 500 ? Kind.NEEDS_QUORUM : Kind.UNREAD;
             findings.all.add(new Finding(
                     Diagnostic.finding(Severity.ERROR, id(), "", e.what(), e.remedy())
                             .withCode(ErrorCodes.ofStatus(e.status())),
