@@ -129,6 +129,8 @@ each_part() {
   "$1" long-lived 45 "ten stages of one stacked cluster with a real cert-manager; needs files that the lab's README names" with_cert_manager with "containerd-2.3.4/containerd,$flannel" with_helm 4 upgrades 1.32.3 '1.33.4 1.34.3 1.34.0' LongLivedTest MASTERS=1 WORKERS=2
   "$1" on-call 12 "six incidents: verify begins with the risk, the cause and the next command" hosts WORKERS=1 newest OnCallTest
   "$1" damaged-hosts 10 "stale certificates, a stalled disk, a read-only directory and a wrong login: cause, tolerance and remedy" hosts WORKERS=1 1.33.4 DamagedMastersTest
+  "$1" verdict 20 "never DOWN through a build, an upgrade with a power cut and a reboot; no sudo, a new issuer, a second scheduler, a chart that crashes" shared verdict with_helm 4 upgrades 1.33.4 1.34.3 VerdictOnHostsTest WORKERS=0
+  "$1" verdict-damage 10 "verify judges ten kinds of damage to that cluster, of which two are harmless" shared verdict upgrades 1.33.4 1.34.3 JudgedDamageTest WORKERS=0
   "$1" node-drift 12 "the files of a master and a worker are deleted and edited" hosts newest NodeDriftTest
   "$1" meddled-hosts 15 "edits by hand, needrestart, apt's lock, a firewall reload, a reverted disk and a dead mount" with_helm 4 upgrades 1.33.4 1.34.3 MeddledHostsTest MASTERS=1 WORKERS=1
   "$1" stacked-etcd 28 "a cluster with kubeadm's own etcd" hosts newest StackedEtcdTest

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -24,13 +25,17 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests that are the stages of one story. None runs after one has failed. A stage that has ended leaves a file in the lab's folder
- * {@code stages}, so that another run on the same lab goes on after it. The file lists what was not {@linkplain #expect as expected}.
+ * Tests that are the stages of one story. A stage that has ended leaves a file in the lab's folder {@code stages/CLASS}, so that another
+ * run on the same lab goes on after it. The file lists what was not {@linkplain #expect as expected}.
+ *
+ * <p>{@code KHA_LAB_STAGES} has beginnings of stages' names, with commas between them. Only these stages run, also if they have ended.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class InStages extends OnTheLab {
-    private final Path stages = Path.of(lab.get("LAB_STATE"), "stages");
-    private final Path running = stages.resolveSibling("stage");
+    private final Path stages =
+            Path.of(lab.get("LAB_STATE"), "stages", getClass().getSimpleName());
+    private final Path running = Path.of(lab.get("LAB_STATE"), "stage");
+    private final String chosen = lab.env().getOrDefault("KHA_LAB_STAGES", "");
     private boolean failed;
 
     @RegisterExtension
@@ -39,23 +44,43 @@ abstract class InStages extends OnTheLab {
         public void interceptTestMethod(
                 Invocation<Void> stage, ReflectiveInvocationContext<Method> call, ExtensionContext context)
                 throws Throwable {
-            assumeFalse(failed, "an earlier stage has failed");
-            var ended =
-                    Files.createDirectories(stages).resolve(call.getExecutable().getName());
-            if (Files.exists(ended)) {
-                System.out.println("    ended in an earlier run; to repeat it, delete " + ended);
+            assumeFalse(failed && !goesOnAfterAFailure(), "an earlier stage has failed");
+            var name = call.getExecutable().getName();
+            var ended = Files.createDirectories(stages).resolve(name);
+            if (call.getExecutable().getDeclaringClass() == InStages.class) {
+                stage.proceed(); // the summary is no stage
+            } else if (chosen.isEmpty() && Files.exists(ended)) {
+                System.out.println("    ended in an earlier run; to repeat it, set KHA_LAB_STAGES=" + name);
                 stage.skip();
-                return;
+            } else if (Stream.of(chosen.split(",")).noneMatch(name::startsWith)) {
+                System.out.println("    " + name + " is not in KHA_LAB_STAGES");
+                stage.skip();
+            } else {
+                run(stage, ended);
             }
-            Files.writeString(running, "");
-            var begun = System.nanoTime();
-            failed = true;
+        }
+    };
+
+    private void run(InvocationInterceptor.Invocation<Void> stage, Path ended) throws Throwable {
+        Files.deleteIfExists(ended);
+        Files.writeString(running, "");
+        var begun = System.nanoTime();
+        failed = true;
+        try {
             stage.proceed();
             failed = false;
             Files.move(running, ended);
-            System.out.printf("    %s took %.0f s%n", ended.getFileName(), (System.nanoTime() - begun) / 1e9);
+        } finally {
+            System.out.printf(
+                    "    %s %s %.0f s%n",
+                    ended.getFileName(), failed ? "FAILED after" : "took", (System.nanoTime() - begun) / 1e9);
         }
-    };
+    }
+
+    /** Whether the stages do without each other, so that the later ones run after one has failed. */
+    boolean goesOnAfterAFailure() {
+        return false;
+    }
 
     /** An assertion that fails the last stage instead of this one, for what does not keep the story from going on. */
     void expect(boolean holds, String what) {
