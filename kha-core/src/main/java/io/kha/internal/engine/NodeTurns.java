@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Holds a node's turn for the maintenance window and for the definition's gates. */
+/** Holds a node's turn for the maintenance window, the definition's gates and kured's lock. */
 final class NodeTurns {
     private record Turn(Graph.Node node, Op op) {}
 
@@ -20,6 +20,7 @@ final class NodeTurns {
     private final Schedule schedule;
     private final GateTries tries;
     private final ClosingTime closing;
+    private final KuredTurns kured;
     private final Set<Graph.Node> begun = new HashSet<>();
     private final Map<Graph.Node, Set<Op>> passed = new HashMap<>();
     private final Map<Turn, Set<Host>> waiting = new HashMap<>();
@@ -27,7 +28,8 @@ final class NodeTurns {
     /** The gates at which an earlier run has stopped. No node begins before they pass, whatever the order of this run. */
     private final List<Turn> inherited = new ArrayList<>();
 
-    NodeTurns(Graph graph, Schedule schedule, GateTries tries, ClosingTime closing) {
+    NodeTurns(Graph graph, Schedule schedule, GateTries tries, ClosingTime closing, KuredTurns kured) {
+        this.kured = kured;
         this.graph = graph;
         this.schedule = schedule;
         this.tries = tries;
@@ -67,6 +69,9 @@ final class NodeTurns {
             if (first) {
                 await(next, node.host());
             }
+            return List.of();
+        }
+        if (kured.holds(node, ops)) {
             return List.of();
         }
         begun.add(node);

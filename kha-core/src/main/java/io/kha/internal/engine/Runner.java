@@ -45,6 +45,7 @@ final class Runner {
     private final Schedule schedule;
     private final Gates gates;
     private final ClosingTime closing;
+    private final KuredTurns kured;
     private final NodeTurns turns;
     private final Awaited awaited;
     private final Recovery recovery;
@@ -88,7 +89,8 @@ final class Runner {
         this.gates = new Gates(graph, schedule);
         this.closing = closing;
         var tries = new GateTries(plan.cluster(), connections, survey, failure, listener, clock, cancellation, closing);
-        this.turns = new NodeTurns(graph, schedule, tries, closing);
+        this.kured = new KuredTurns(plan, tries, schedule);
+        this.turns = new NodeTurns(graph, schedule, tries, closing, kured);
         this.awaited = new Awaited(graph);
         this.secondCheck = new SecondCheck(() -> view(null, cells), survey, facts, failure);
         this.lateReads = new LateReads(
@@ -130,6 +132,7 @@ final class Runner {
         }
         while (true) {
             advanceAll();
+            kured.settle(failure.none() && !cancellation.isCancelled());
             if (!connections.tasks().busy()) {
                 break;
             }

@@ -86,6 +86,7 @@ public final class Reviews {
             new Review(Topic.ADDONS, plan -> ChartsCheck.warnings(plan.fleet())),
             new Review(Topic.DISRUPTION, ErrorCode.VERSION_SKEW, plan -> WorkersBehind.warnings(plan.fleet())),
             new Review(Topic.DISRUPTION, Outages::warnings),
+            new Review(Topic.DISRUPTION, KuredReview::warnings),
             new Review(Topic.DISRUPTION, BoundDocker::warnings),
             new Review(Topic.DISRUPTION, Webhooks::warnings),
             new Review(Topic.TAINTS, plan -> NoWorkers.warnings(plan.fleet(), plan.steps())),
@@ -111,7 +112,8 @@ public final class Reviews {
                                 new Review(Topic.REPAIR, FilesFirst::ofRenewal),
                                 new Review(Topic.ROOT_CAUSE, ErrorCode.HOST_UNFIT, DamagedHosts::review),
                                 new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
-                                new Review(Topic.DISRUPTION, Outages::warnings))
+                                new Review(Topic.DISRUPTION, Outages::warnings),
+                                new Review(Topic.DISRUPTION, KuredReview::warnings))
                         : OF_EVERY_PLAN);
         for (var placement : plan.recipe().placements()) {
             var step = placement.step();

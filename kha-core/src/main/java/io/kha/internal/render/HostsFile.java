@@ -60,12 +60,14 @@ public final class HostsFile {
                 .toList();
     }
 
-    /** The names outside of kha's block, except a distribution's defaults and the lines of these hosts. */
+    /** The names outside of kha's block, except a distribution's defaults and the lines with the name or address of one of these hosts. */
     public static List<String> otherNames(String text, List<Host> hosts) {
         var own = hosts.stream().map(host -> firstLabel(host.name())).collect(Collectors.toSet());
+        var addresses = hosts.stream().map(Host::address).collect(Collectors.toSet());
         return KhaBlock.in(text).others().stream()
                 .map(HostsFile::words)
                 .filter(words -> !words.getFirst().matches(DEFAULTS))
+                .filter(words -> !addresses.contains(Ip.canonical(words.getFirst())))
                 .map(words -> words.subList(1, words.size()))
                 .filter(names -> names.stream().map(HostsFile::firstLabel).noneMatch(own::contains))
                 .flatMap(List::stream)

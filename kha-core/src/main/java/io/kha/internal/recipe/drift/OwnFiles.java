@@ -178,7 +178,7 @@ record OwnFiles(Recipe recipe) implements Comparison {
         wanted.putAll(Known.orElse(() -> ofBinaries(seen, fleet), Map.of()));
         wanted.putAll(Known.orElse(() -> ofEtcd(seen, fleet), Map.of()));
         wanted.replaceAll((path, text) ->
-                Known.orEmpty(() -> difference(seen.text(path), text)).orElse(""));
+                Known.orEmpty(() -> difference(path, seen.text(path), text)).orElse(""));
         return wanted;
     }
 
@@ -276,7 +276,18 @@ record OwnFiles(Recipe recipe) implements Comparison {
                 .orElseGet(() -> files.apply(sorted));
     }
 
-    private static Optional<String> difference(String has, String wanted) {
+    private static List<String> settings(String unit) {
+        return unit.lines()
+                .map(String::strip)
+                .filter(line -> !line.matches("([#;].*)?"))
+                .toList();
+    }
+
+    private static Optional<String> difference(String path, String has, String wanted) {
+        // kubeadm's packages and releases comment this file in their own ways.
+        if (path.equals(UnitFiles.KUBEADM_DROP_IN) && settings(has).equals(settings(wanted))) {
+            return Optional.empty();
+        }
         int line = Arrays.mismatch(has.lines().toArray(), wanted.lines().toArray()) + 1;
         return Optional.of(has.isEmpty() ? "is missing or empty" : "differs in line " + line + " from what kha writes")
                 .filter(_ -> line > 0);

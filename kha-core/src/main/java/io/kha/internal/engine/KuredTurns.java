@@ -1,0 +1,239 @@
+package io.kha.internal.engine;
+
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.Event;
+import io.kha.Host;
+import io.kha.Plan;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.KuredLock;
+import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Interrupting;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import io.kha.transport.ApiAnswer;
+import io.kha.transport.Batch;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import io.kha.transport.Reply;
+import io.kha.transport.Watch;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds kured's lock while steps take nodes out of service, and holds those steps while kured reboots a node. A node whose work has failed may
+ * still be down, so its lock stays until a later apply releases it or its TTL is over.
+ */
+final class KuredTurns {
+    private static final Duration PATIENCE = Duration.ofMinutes(30);
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final int RELEASE_TRIES = 3;
+
+    private final Plan plan;
+    private final GateTries run;
+    private final Schedule schedule;
+    private final boolean announced;
+    private final Set<Graph.Node> asking = new LinkedHashSet<>();
+    private final Set<Graph.Node> admitted = new HashSet<>();
+    private final Set<Graph.Node> working = new HashSet<>();
+    private boolean busy;
+    private boolean held;
+    private int tries;
+    private String told = "";
+    private volatile Batch request = Batch.reading(List.of());
+    private volatile @Nullable KuredLock lock;
+
+    KuredTurns(Plan plan, GateTries run, Schedule schedule) {
+        this.plan = plan;
+        this.run = run;
+        this.schedule = schedule;
+        announced = !announcement(plan).isEmpty();
+    }
+
+    /** The plan's warning about kured, which the rest of a plan has to keep. */
+    static List<Diagnostic> announcement(Plan plan) {
+        return plan.problems().stream()
+                .filter(it -> it.where().equals(KuredLock.PLACE))
+                .toList();
+    }
+
+    /** Whether a step has to wait for the lock before these operations. Its host is woken when it may go on. */
+    boolean holds(Graph.Node node, List<Op> ops) {
+        if (!announced || working.contains(node) || !Interrupting.is(node.step(), node.host(), plan.cluster(), ops)) {
+            return false;
+        }
+        if (admitted.remove(node)) {
+            working.add(node);
+            return false;
+        }
+        asking.add(node);
+        return true;
+    }
+
+    /** Takes or releases the lock as the steps need it. To be called when all woken hosts have decided. */
+    void settle(boolean going) {
+        working.removeIf(schedule::isDone);
+        // A step that has not begun although its host is idle has changed its mind, and asks anew.
+        admitted.removeIf(node -> !run.connections().tasks().busy(node.host()));
+        if (!going) {
+            asking.clear();
+        }
+        if (busy) {
+            return;
+        }
+        // The release comes first, so that kured can have a turn between two nodes.
+        if (held && working.isEmpty() && admitted.isEmpty()) {
+            submit(api -> () -> release(api), this::released);
+        } else if (!asking.isEmpty()) {
+            submit(api -> () -> take(api), this::taken);
+        }
+    }
+
+    /** The work returns what stands in its way, or an empty text. */
+    private void submit(Function<Tasks.Work<Reply>, Tasks.Work<String>> work, Consumer<String> then) {
+        busy = true;
+        var api = run.survey().execution(Fleet.API, () -> request, Watch.NONE);
+        run.survey().outages().submit(Fleet.API, work.apply(api), (obstacle, trouble) -> {
+            busy = false;
+            then.accept(obstacle != null ? obstacle : "the API does not answer: " + trouble);
+        });
+    }
+
+    private void taken(String obstacle) {
+        var first = asking.stream().findFirst();
+        if (obstacle.isEmpty() || first.isEmpty()) {
+            held |= obstacle.isEmpty();
+            tries = 0;
+            told = "";
+            admitted.addAll(asking);
+            asking.forEach(node -> schedule.wake(node.host()));
+            asking.clear();
+            return;
+        }
+        var node = first.get();
+        if (PAUSE.multipliedBy(tries++).compareTo(PATIENCE) >= 0) {
+            var remedies = Remedies.of("wait for the node, and ", Remedy.RETRY.as("apply again"));
+            var it = lock;
+            if (it != null) {
+                remedies = remedies.or("or, if no node is rebooting, run ", Remedies.command(List.of(), it.removal()));
+            }
+            var what = "kha has not got kured's lock in " + PATIENCE.toMinutes() + " minutes: " + obstacle;
+            run.failure().of(ErrorCode.GATE_FAILED, node, "take kured's lock", what, remedies);
+            return;
+        }
+        if (!obstacle.equals(told)) {
+            told = obstacle;
+            var what = "waiting for kured's lock: " + run.failure().clean(obstacle);
+            run.listener()
+                    .accept(new Event.Warned(node.host().name(), node.step().id(), what));
+        }
+        if (ClosingTime.applies(node.step()) && run.closing().holds()) {
+            asking.remove(node);
+        }
+        pause(node.host());
+    }
+
+    private void released(String obstacle) {
+        if (!obstacle.isEmpty() && ++tries < RELEASE_TRIES) {
+            pause(Fleet.API);
+            return;
+        }
+        if (!obstacle.isEmpty()) {
+            var what = "kured's lock stays until it expires: " + run.failure().clean(obstacle);
+            run.listener().accept(new Event.Warned(Fleet.API.name(), "", what));
+        }
+        tries = 0;
+        held = false;
+    }
+
+    private void pause(Host host) {
+        busy = true;
+        run.connections().afterPause(host, PAUSE, () -> busy = false);
+    }
+
+    private String take(Tasks.Work<Reply> api) throws InterruptedException {
+        if (lock == null) {
+            var sets = get(api, KuredLock.DAEMON_SETS);
+            if (!sets.found()) {
+                return "the API answers " + sets.status();
+            }
+            lock = KuredLock.among(Doc.parse(sets.body()).at("items").items()).orElse(null);
+        }
+        return change(api, (it, daemonSet) -> {
+            var now = run.clock().get();
+            var rebooting = new ArrayList<String>();
+            for (var holder : it.holders(daemonSet, now)) {
+                if (isNodeInService(api, holder)) {
+                    rebooting.add(holder);
+                }
+            }
+            var ttl = plan.cluster().maintenance().drainTimeout().plusHours(1);
+            return rebooting.isEmpty()
+                    ? send(api, it, it.taken(daemonSet, now, ttl))
+                    : "kured is rebooting " + Shown.visible(Lists.few(rebooting));
+        });
+    }
+
+    private String release(Tasks.Work<Reply> api) throws InterruptedException {
+        return change(api, (it, daemonSet) -> send(api, it, it.released(daemonSet)));
+    }
+
+    /** People stop kured with a lock for a node that does not exist. A node that is being replaced or repaired may never release its own. */
+    private boolean isNodeInService(Tasks.Work<Reply> api, String name) throws InterruptedException {
+        return name.matches("[a-z0-9][a-z0-9.-]*")
+                && Stream.concat(plan.cluster().leaving().stream(), plan.cluster().outForRepair().stream())
+                        .noneMatch(host -> host.name().equals(name))
+                && get(api, "/api/v1/nodes/" + name).status() != 404;
+    }
+
+    private interface Change {
+        String of(KuredLock lock, Doc daemonSet) throws InterruptedException;
+    }
+
+    /** There is nothing to do if kured has been removed. */
+    private String change(Tasks.Work<Reply> api, Change change) throws InterruptedException {
+        var it = lock;
+        if (it == null) {
+            return "";
+        }
+        var answer = get(api, it.path());
+        return answer.found()
+                ? change.of(it, Doc.parse(answer.body()))
+                : answer.status() == 404 ? "" : "the API answers " + answer.status();
+    }
+
+    private String send(Tasks.Work<Reply> api, KuredLock it, Optional<String> patch) throws InterruptedException {
+        if (patch.isEmpty()) {
+            return "";
+        }
+        var op = new Op.Api(
+                "set kured's lock",
+                "PATCH",
+                it.path(),
+                "application/merge-patch+json",
+                Content.of(patch.get()),
+                Map.of());
+        request = new Batch(List.of(op), List.of(), 1);
+        var result = api.run().results().getFirst();
+        return result.ok() ? "" : "the API refuses the change: " + result.err();
+    }
+
+    private ApiAnswer get(Tasks.Work<Reply> api, String path) throws InterruptedException {
+        var read = new Read.Api(path);
+        request = Batch.reading(List.of(read));
+        return api.run().answers().get(read) instanceof ApiAnswer answer ? answer : new ApiAnswer(0, "");
+    }
+}

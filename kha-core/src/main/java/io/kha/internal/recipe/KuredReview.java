@@ -1,0 +1,73 @@
+package io.kha.internal.recipe;
+
+import io.kha.Diagnostic;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.KuredLock;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.Interrupting;
+import io.kha.internal.step.Reported;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import io.kha.step.Placement;
+import io.kha.step.Step;
+import io.kha.transport.Read;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Announces that an apply takes turns with kured. The engine takes kured's lock only for a plan with this warning. */
+final class KuredReview {
+    /** These stop the whole API, without which kured reboots nothing. */
+    private static final Set<Outage> WHOLE = EnumSet.of(Outage.RESET, Outage.RESTORE, Outage.UNDO);
+
+    private KuredReview() {}
+
+    static List<Diagnostic> warnings(Draft plan) {
+        var fleet = plan.fleet().advisory();
+        if (!interrupts(plan)) {
+            return List.of();
+        }
+        var sets =
+                Known.asked(() -> ApiLists.items(fleet, new Read.Api(KuredLock.DAEMON_SETS))).orElse(List.of()).stream()
+                        .map(Doc::new)
+                        .toList();
+        return KuredLock.among(sets).stream()
+                .map(lock -> sets.stream()
+                        .filter(set -> set.namespace().equals(lock.namespace())
+                                && set.name().equals(lock.name()))
+                        .flatMap(set -> lock.holders(set, fleet.now()).stream())
+                        .map(Shown::visible)
+                        .toList())
+                .map(holders -> Reported.warning(
+                        fleet,
+                        KuredLock.PLACE,
+                        "kha takes turns with kured: it holds kured's lock while a node is out of service, and waits while kured reboots one"
+                                + (holders.isEmpty() ? "" : ". The lock is held now by " + Lists.few(holders)),
+                        Remedies.of("allow time for kured's reboots")))
+                .toList();
+    }
+
+    private static boolean interrupts(Draft plan) {
+        if (plan.steps().isEmpty()) {
+            return false;
+        }
+        var hosts = new PlanHosts(plan.fleet());
+        var steps = plan.recipe().placements().stream()
+                .map(Placement::step)
+                .collect(Collectors.toMap(Step::id, step -> step));
+        return plan.steps().stream()
+                        .anyMatch(it -> steps.containsKey(it.id())
+                                && hosts.runs(hosts.named(it.host()))
+                                && Interrupting.is(
+                                        steps.get(it.id()),
+                                        hosts.named(it.host()),
+                                        plan.fleet().cluster(),
+                                        plan.ops().apply(it)))
+                && Availability.of(plan).stream().noneMatch(it -> WHOLE.contains(it.outage()));
+    }
+}
