@@ -36,14 +36,15 @@ public interface Event extends JsonDocument {
     }
 
     /**
-     * A call is still waiting. A plan or an apply says so at least every 15 seconds.
+     * A call is still waiting. A plan or an apply says so at least every 15 seconds, and when a wait sees something new.
      *
      * @param host the host that it has waited for longest; empty for work on this machine
      * @param step empty outside of a step, as for the lock
      * @param took how long it has waited for that host
      * @param others the other hosts that are busy
+     * @param seen what the wait still lacks and why, such as a pod that crashes; empty if that is not known
      */
-    record Waiting(String host, String step, String what, Duration took, List<String> others)
+    record Waiting(String host, String step, String what, Duration took, List<String> others, String seen)
             implements JsonDocument, Event {
         public Waiting {
             others = List.copyOf(others);
@@ -55,6 +56,7 @@ public interface Event extends JsonDocument {
                     + (step.isEmpty() ? "still waiting for " : step + ": still running: ")
                     + what
                     + (took.toSeconds() == 0 ? "" : " (" + took.toSeconds() + " s)")
+                    + (seen.isEmpty() ? "" : ": " + seen)
                     + (others.isEmpty() ? "" : "; also waiting for " + Lists.few(others));
         }
     }

@@ -332,6 +332,11 @@ public final class SimulatedFleet implements Transport {
         changing(() -> parts.programs.registry = images);
     }
 
+    /** Says which images crash in the pods of Deployments and DaemonSets; none does unless this is called. */
+    public void crashing(Predicate<String> images) {
+        changing(() -> parts.programs.crashing = images);
+    }
+
     /**
      * Sends a request to the Kubernetes API of the simulated cluster, as an administrator.
      *

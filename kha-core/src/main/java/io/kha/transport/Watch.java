@@ -50,4 +50,16 @@ public interface Watch {
     default String hopeless(Map<String, String> lacking) throws InterruptedException {
         return "";
     }
+
+    /** A wait on the Kubernetes API has looked again, and says in one line what it still lacks and why. Called every few seconds. */
+    default void sees(String what) {}
+
+    /**
+     * Pods that a wait on the Kubernetes API needs keep failing. Returns whether the wait is to end; the operation has then failed.
+     *
+     * @param why the pods with their reasons and the ends of their logs, in lines
+     */
+    default boolean givesUp(String why) {
+        return false;
+    }
 }

@@ -3,6 +3,7 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.Diagnostic;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.kubernetes.ApiVerbs;
 import io.kha.internal.simulation.kubernetes.Vips;
@@ -68,7 +69,9 @@ class BringUpTest {
         lab.fleet.crash(lab.fleet.host("ip-10-0-0-1"));
         answers = api.execute(Batch.reading(List.of(nodes, lease, vip)), Watch.NONE)
                 .answers();
-        assertEquals(List.of("ip-10-0-0-1: not Ready"), ApiVerbs.lacking(Json.read(body(answers.get(nodes))), ready));
+        assertEquals(
+                List.of(Unmet.of("ip-10-0-0-1", "not Ready")),
+                ApiVerbs.lacking(Json.read(body(answers.get(nodes))), ready));
         assertEquals(
                 "ip-10-0-0-2_kube-scheduler",
                 Json.read(body(answers.get(lease))).at("/spec/holderIdentity").asString());

@@ -136,7 +136,7 @@ class JsonFormsTest {
                 RunEvent.of("prod", "1", at, took, new Event.Warned("m1", "backup", "an alarm")),
                 new Event.Ended("m1", "step", "run", 0, took),
                 new Event.Sent("m1", "step", 1, 2),
-                new Event.Waiting("m1", "step", "run", took, List.of("m2")),
+                new Event.Waiting("m1", "step", "run", took, List.of("m2"), "a pod crashes"),
                 new Event.Downloading("kubeadm"),
                 new Event.Serving("m1", "step", 10222),
                 new Event.Reconnected("m1", "step", "a reset"),

@@ -291,7 +291,7 @@ public class ManifestsTest {
         var cluster = with(Manifests.of("shop", nowhere).timeout(Duration.ofSeconds(2)), maps("later", "later"));
         says(
                 assertInstanceOf(Outcome.Failed.class, kha.apply(confirmed(kha.plan(cluster)))),
-                "shop/web: availableReplicas is 0 of 1");
+                "shop/Deployment/web: availableReplicas is 0 of 1; the pod web-");
         var findings = kha.verify(cluster).findings();
         says(findings, "the add-on shop is not ready: Deployment shop/web: availableReplicas is 0 of 1");
         says(findings, "ConfigMap later is absent");

@@ -87,6 +87,8 @@ final class EventReporter implements Consumer<Event> {
                 new Event.Began(host, step, redactor.masked(operation));
             case Event.Reconnected(var host, var step, var why) ->
                 new Event.Reconnected(host, step, redactor.masked(why));
+            case Event.Waiting(var host, var step, var what, var took, var others, var seen) ->
+                new Event.Waiting(host, step, redactor.masked(what), took, others, redactor.output(seen));
             case Event.Warned it -> new Event.Warned(it.host(), it.step(), redactor.clean(it.what()));
             case Event.Ended(var host, var step, var operation, var exit, var took) ->
                 new Event.Ended(host, step, redactor.masked(operation), exit, took);

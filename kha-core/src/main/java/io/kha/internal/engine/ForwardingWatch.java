@@ -47,4 +47,14 @@ class ForwardingWatch implements Watch {
     public String hopeless(Map<String, String> lacking) throws InterruptedException {
         return watch.hopeless(lacking);
     }
+
+    @Override
+    public void sees(String what) {
+        watch.sees(what);
+    }
+
+    @Override
+    public boolean givesUp(String why) {
+        return watch.givesUp(why);
+    }
 }

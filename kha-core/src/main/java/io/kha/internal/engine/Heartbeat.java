@@ -19,7 +19,7 @@ public final class Heartbeat {
     /** When an apply first speaks if it has had no event yet, as while it checks a saved plan. */
     public static final Duration SOON = Duration.ofSeconds(3);
 
-    private record Running(Event.Began event, long since) {}
+    private record Running(Event.Began event, long since, String seen) {}
 
     private final Consumer<Event> listener;
     private final Duration interval;
@@ -46,7 +46,10 @@ public final class Heartbeat {
         pause = interval;
         var event = told.event();
         switch (event) {
-            case Event.Began began -> operations.put(event.host(), new Running(began, System.nanoTime()));
+            case Event.Began began -> operations.put(event.host(), new Running(began, System.nanoTime(), ""));
+            case Event.Waiting waiting ->
+                operations.computeIfPresent(
+                        event.host(), (_, it) -> new Running(it.event(), it.since(), waiting.seen()));
             case Event.Ended _, Event.Reconnected _ -> operations.remove(event.host());
             default -> {}
         }
@@ -67,7 +70,8 @@ public final class Heartbeat {
                 began.map(Event::step).orElse(""),
                 began.map(Event.Began::operation).orElse(first.awaited.isEmpty() ? "an answer" : first.awaited),
                 Duration.ofNanos(now - since(first)),
-                others.sorted().toList()));
+                others.sorted().toList(),
+                operation(first).map(Running::seen).orElse("")));
     }
 
     private long since(Task task) {

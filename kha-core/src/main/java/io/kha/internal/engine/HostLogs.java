@@ -10,6 +10,7 @@ import io.kha.transport.CommandAnswer;
 import io.kha.transport.Connection;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
+import io.kha.transport.Read;
 import io.kha.transport.Reply;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** The logs of one host during one operation. Has a connection of its own, because the run's is busy with the operation. */
 final class HostLogs implements AutoCloseable {
     static final List<String> STOP = List.of("sh", "-c", Templates.text("stop-run"), "stop-run");
+    private static final List<String> GET =
+            List.of("kubectl", "--kubeconfig", Survey.ADMIN.path(), "--request-timeout", "15s", "get", "--raw");
 
     private final Host host;
     private final Connections connections;
@@ -72,6 +75,22 @@ final class HostLogs implements AutoCloseable {
             close();
         }
         return Optional.empty();
+    }
+
+    /** Asks the API from this master. Returns an empty text if there is no answer, because the operation goes on without it. */
+    String get(String path) {
+        var read = new Read.Command(Lists.with(GET, path), Duration.ofSeconds(20));
+        try {
+            return execute(Batch.reading(List.of(read))).answers().get(read) instanceof CommandAnswer answer
+                            && answer.ok()
+                    ? answer.out()
+                    : "";
+        } catch (TransportException _) {
+            close();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return "";
     }
 
     /** The unit of a detached command. */

@@ -5,6 +5,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 import io.kha.internal.model.GateJob;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.PodTrouble;
 import io.kha.internal.step.ApiRequests;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -99,7 +100,7 @@ final class JobTries {
                             + "/log?tailLines=20&limitBytes=16384&container=" + container));
         }
         return logs.isEmpty() && !ReadyWorkloads.isReady(pod)
-                ? "; its pod " + ReadyWorkloads.trouble(pod)
+                ? "; its pod " + PodTrouble.brief(new Doc(pod))
                 : "\n" + logs;
     }
 

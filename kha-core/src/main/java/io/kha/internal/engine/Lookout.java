@@ -3,6 +3,11 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Relapses;
+import io.kha.internal.model.PodWatch;
+import io.kha.internal.step.Area;
+import io.kha.internal.step.AwaitedRelease;
+import io.kha.internal.step.CommandNote;
+import io.kha.internal.step.Declaration;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -15,13 +20,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the logs of the programs that a batch waits for. Ends a wait when one of them fails for good, and finds the cause of a failed
- * operation. Works on the thread of the batch.
+ * Reads the logs of the programs that a batch waits for. Ends a wait when one of them, or a pod of an add-on, fails for good, and finds the
+ * cause of a failed operation. Works on the thread of the batch.
  *
  * @param going whether the run has not failed yet
  */
@@ -39,6 +46,12 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
     private static final int NODES = 3;
 
     private static final String WHY = "a component keeps failing";
+
+    /** The pods of these are the run's own work. A user's pods get all the time that the definition gives them. */
+    private static final Set<Area> OWN_PODS = Set.of(Area.ADDON, Area.NETWORK, Area.DNS, Area.KUBE_PROXY, Area.NODES);
+
+    /** The default timeout of add-ons. A user who sets a longer one expects a slow start, perhaps with crashes. */
+    private static final Duration USUAL = Duration.ofMinutes(10);
 
     /** Returns the work of a batch, which leaves in the batch what the logs say of a failure. */
     Tasks.Work<Reply> over(
@@ -71,6 +84,7 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
         private Instant began = clock.get();
         private Instant next = began;
         private Cause found = Cause.NONE;
+        private @Nullable PodWatch hooks;
 
         Looking(Host host, StepBatch batch, Tasks.Work<Long> epoch, Watch watch) {
             super(watch);
@@ -84,6 +98,7 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
             super.begin(index);
             forget();
             objects = Map.of();
+            hooks = null;
             began = clock.get();
             next = began.plus(FIRST);
             found = Cause.NONE;
@@ -111,19 +126,50 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
             for (var place : places().entrySet()) {
                 lasting.append(logs(place.getKey()).failingForGood(place.getValue()));
             }
+            var why = !lasting.isEmpty()
+                    ? giveUp(
+                            WHY, lasting.toString(), job.suspects(op(), cluster).stoppable())
+                    : releaseFails() ? giveUp(PodWatch.WHY, found.text(), true) : "";
             next = clock.get().plus(EVERY);
-            return lasting.isEmpty() ? "" : giveUp(lasting.toString());
+            return why;
+        }
+
+        /** Helm says nothing while it waits for a hook, so kha looks at the release's pods itself. */
+        private boolean releaseFails() {
+            var release = CommandNote.of(op(), AwaitedRelease.class);
+            if (release.isEmpty()) {
+                return false;
+            }
+            if (hooks == null) {
+                hooks = new PodWatch(logs(host)::get, this, began);
+            }
+            return hooks.ends(release.get(), clock.get());
+        }
+
+        @Override
+        public boolean givesUp(String why) {
+            var area = Declaration.of(batch.owners.get(batch.current()).step().id())
+                    .area();
+            var limit = CommandNote.of(op(), AwaitedRelease.class)
+                    .map(AwaitedRelease::timeout)
+                    .orElse(op().timeout());
+            if (!OWN_PODS.contains(area) || limit.compareTo(USUAL) > 0) {
+                return false;
+            }
+            var longer = "\nif the pods only need more time, set the add-on's timeout to more than 10 minutes";
+            found = new Cause(why + (area == Area.ADDON ? longer : "") + "\n", true, "");
+            return true;
         }
 
         /** A command that is asked to end is waited for, because it may have something to take back. */
-        private String giveUp(String lasting) throws InterruptedException {
+        private String giveUp(String why, String lasting, boolean stoppable) throws InterruptedException {
             var run = op() instanceof Op.Exec exec ? exec.run() : null;
-            var stopped = run != null && job.suspects(op(), cluster).stoppable() && stop(run);
+            var stopped = run != null && stoppable && stop(run);
             found = new Cause(
-                    (stopped ? "kha stopped the command: " + WHY + "\n" : "") + lasting,
+                    (stopped ? "kha stopped the command: " + why + "\n" : "") + lasting,
                     true,
                     run == null || stopped ? "" : HostLogs.unit(run));
-            return stopped ? "" : WHY;
+            return stopped ? "" : why;
         }
 
         private boolean stop(String run) throws InterruptedException {

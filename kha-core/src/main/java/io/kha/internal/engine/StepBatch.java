@@ -130,10 +130,12 @@ final class StepBatch {
         var posts = connections.tasks().posts();
         return new Watch() {
             private Instant began = now.get();
+            private String seen = "";
 
             @Override
             public void begin(int index) {
                 current = index;
+                seen = "";
                 began = now.get();
                 tell(
                         began,
@@ -157,6 +159,17 @@ final class StepBatch {
             @Override
             public String needless() {
                 return needless.get();
+            }
+
+            @Override
+            public void sees(String what) {
+                if (!what.equals(seen)) {
+                    seen = what;
+                    var time = now.get();
+                    var operation = ops.get(current).describe();
+                    var took = Duration.between(began, time);
+                    tell(time, new Event.Waiting(host.name(), step(current), operation, took, List.of(), what));
+                }
             }
 
             private void tell(Instant time, Event event) {

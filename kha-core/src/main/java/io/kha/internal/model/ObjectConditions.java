@@ -106,7 +106,9 @@ public final class ObjectConditions {
                                 : "has a different ca.crt";
         return Optional.of(Lists.stream(list.path("items"))
                 .filter(object -> !lack.apply(object).isEmpty() && !excused.test(kind, object))
-                .map(object -> Unmet.of(object, lack.apply(object)))
+                .map(object -> condition.equals(ROLLED_OUT)
+                        ? Unmet.ofWorkload(kind, object, lack.apply(object))
+                        : Unmet.of(object, lack.apply(object)))
                 .toList());
     }
 

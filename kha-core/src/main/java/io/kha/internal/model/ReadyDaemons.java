@@ -2,6 +2,8 @@ package io.kha.internal.model;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.PodTrouble;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
@@ -67,7 +69,7 @@ public final class ReadyDaemons {
                 .map(place -> byPlace.getOrDefault(place, List.of()))
                 .filter(own -> !own.isEmpty() && own.stream().noneMatch(ReadyWorkloads::isReady))
                 .map(own -> Unmet.of("the DaemonSet's pod " + ObjectConditions.name(own.getFirst()) + " "
-                        + ReadyWorkloads.trouble(own.getFirst())))
+                        + PodTrouble.brief(new Doc(own.getFirst()))))
                 .toList();
     }
 }

@@ -7,20 +7,16 @@ import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,7 +40,6 @@ public final class ReadyWorkloads {
 
     private static final Pattern ENTRY =
             Pattern.compile("([a-z0-9-]+/(DaemonSet|" + String.join("|", LISTS.keySet()) + ")/[a-z0-9.-]+)=(\\d{1,9})");
-    private static final int EXPLAINED = 5; // workloads; each costs two requests
 
     private ReadyWorkloads() {}
 
@@ -130,52 +125,6 @@ public final class ReadyWorkloads {
             }
         });
         return unmet;
-    }
-
-    /**
-     * Adds the causes that pods and events give to the first few workloads.
-     *
-     * @param get answers a GET of a path
-     */
-    public static List<Unmet> explained(List<Unmet> unmet, UnaryOperator<String> get) {
-        var explained = new ArrayList<>(unmet);
-        explained
-                .subList(0, Math.min(EXPLAINED, unmet.size()))
-                .replaceAll(it -> it.kind().isEmpty() || !it.cause().isEmpty() ? it : it.because(cause(it, get)));
-        return explained;
-    }
-
-    private static String cause(Unmet workload, UnaryOperator<String> get) {
-        Function<String, Stream<JsonNode>> list =
-                path -> Lists.stream(JsonTrees.orMissing(get.apply("/api/v1/namespaces/" + workload.namespace() + path))
-                        .path("items"));
-        return list.apply("/pods")
-                .filter(pod ->
-                        controller(pod).equals(Optional.of(workload.kind() + "/" + workload.name())) && !isReady(pod))
-                .filter(pod -> !asText(pod.at("/status/phase")).matches("Succeeded|Failed"))
-                .findFirst()
-                .map(pod -> "the pod " + asText(pod.at("/metadata/name")) + " " + trouble(pod))
-                // A StatefulSet has no condition that says why its pods cannot be created.
-                .or(() -> list.apply(
-                                "/events?fieldSelector=reason%3DFailedCreate,involvedObject.name%3D" + workload.name())
-                        .max(Comparator.comparing(event -> asText(event.path("lastTimestamp"))))
-                        .map(event -> new Doc(event).reasonAndMessage()))
-                .orElse("");
-    }
-
-    /** Why a pod is not ready, to follow its name. */
-    public static String trouble(JsonNode pod) {
-        var scheduled = new Doc(pod).condition("PodScheduled");
-        if (scheduled.text("status").equals("False")) {
-            return "is not scheduled: " + scheduled.reasonAndMessage();
-        }
-        var waiting = Stream.of("initContainerStatuses", "containerStatuses")
-                .flatMap(containers -> Lists.stream(pod.path("status").path(containers)))
-                .map(container -> new Doc(container).at("state", "waiting"))
-                .filter(state -> state.has("reason"))
-                .findFirst();
-        var why = waiting.orElseGet(() -> new Doc(pod).condition("Ready")).reasonAndMessage();
-        return "on " + asText(pod.at("/spec/nodeName")) + " is not ready" + (why.isEmpty() ? "" : ": " + why);
     }
 
     /** Whether a pod is ready and is not being deleted. */

@@ -171,6 +171,13 @@ public record Doc(JsonNode node) {
         return instant(text("metadata", "creationTimestamp"));
     }
 
+    /** When an event last happened. A newer event has its times in other places than an older one. */
+    public Instant lastSeen() {
+        return Stream.of(text("lastTimestamp"), text("series", "lastObservedTime"), text("eventTime"))
+                .map(Doc::instant)
+                .reduce(created(), (a, b) -> a.isAfter(b) ? a : b);
+    }
+
     /** The Helm release that an object names, as {@code namespace/name}. */
     public String release() {
         return annotation("meta.helm.sh/release-namespace") + "/" + annotation("meta.helm.sh/release-name");

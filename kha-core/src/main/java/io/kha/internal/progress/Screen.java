@@ -45,6 +45,7 @@ public final class Screen implements Consumer<Event> {
         int planned;
         int done;
         String operation = "";
+        String seen = "";
         Duration since = Duration.ZERO;
 
         Row(String host) {
@@ -186,7 +187,12 @@ public final class Screen implements Consumer<Event> {
         if (atExit == null) {
             return false;
         }
-        if (event instanceof Event.Waiting && !event.step().isEmpty()) {
+        if (event instanceof Event.Waiting waiting && !event.step().isEmpty()) {
+            var row = row(event.host());
+            if (!waiting.seen().isEmpty() && !waiting.seen().equals(row.seen)) { // too long for the row
+                row.seen = waiting.seen();
+                draw(start(event) + "waiting: " + Shown.line(row.seen) + "\n");
+            }
             return true; // the block shows the operation and its time
         }
         if (event instanceof Event.Downloading || event instanceof Event.Waiting) { // of no row

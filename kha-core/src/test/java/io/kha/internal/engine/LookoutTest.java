@@ -18,6 +18,7 @@ import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.step.Advice;
+import io.kha.internal.step.AwaitedRelease;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -68,10 +69,14 @@ class LookoutTest implements Transport {
     }
 
     private Diagnostic failure(Cluster cluster, Op... ops) {
-        var step = Bench.step("own/step", List.of(), (_, _) -> Decision.change("to do", List.of(ops)));
+        return failure(cluster, "own/step", ops);
+    }
+
+    private Diagnostic failure(Cluster cluster, String id, Op... ops) {
+        var step = Bench.step(id, List.of(), (_, _) -> Decision.change("to do", List.of(ops)));
         try (var kha =
                 Kha.over(this, o -> o.executor(Runnable::run).recipe(Recipe.of(List.of(Bench.on("m1", step)))))) {
-            return ((Outcome.Failed) kha.apply(kha.plan(cluster))).failure();
+            return ((Outcome.Failed) kha.apply(kha.plan(cluster).acceptingAllLosses(cluster.name()))).failure();
         } finally {
             assertEquals(0, open, "connections are closed");
         }
@@ -87,6 +92,27 @@ class LookoutTest implements Transport {
                 failure.output().strip());
         assertEquals("free space on the host" + AGAIN, failure.remedy());
         assertEquals(Duration.ofSeconds(35), waited);
+    }
+
+    @Test
+    void helmIsStoppedWhenTheImageOfAHookCannotBePulled() {
+        var namespace = "/api/v1/namespaces/shop";
+        logs = Map.of(
+                namespace
+                        + "/secrets?labelSelector=owner%3Dhelm,name%3Dshop,status!%3Dsuperseded,status!%3Ddeployed,status!%3Dfailed",
+                "{\"items\": [{}]}",
+                namespace + "/pods",
+                """
+                {"items": [{"metadata": {"name": "migrate", "annotations": {"helm.sh/hook": "pre-install"}},
+                  "status": {"containerStatuses": [{"image": "shop:2", "state": {"waiting": {"reason": "ErrImagePull"}}}]}}]}
+                """);
+        var helm = new AwaitedRelease("shop", "shop", true, Duration.ofMinutes(10))
+                .on(new Op.Exec(List.of("helm"), null, "helm", Duration.ofMinutes(35), Map.of()));
+        var output = failure(bench.cluster, "chart/shop", helm).output();
+        assertTrue(
+                output.contains("kha stopped the command: a pod keeps failing\npod migrate: the image shop:2"), output);
+        assertEquals(List.of("kha-helm.service"), stopped);
+        assertEquals(Duration.ofSeconds(65), waited);
     }
 
     @Test
@@ -264,8 +290,10 @@ class LookoutTest implements Transport {
         @Override
         public Reply execute(Batch batch, Watch watch) throws InterruptedException {
             if (batch.ops().isEmpty()) {
-                return batch.reads().size() == 1 && LastErrors.is(batch.reads().getFirst())
-                        ? logged((Read.Command) batch.reads().getFirst())
+                return batch.reads().size() == 1
+                                && batch.reads().getFirst() instanceof Read.Command read
+                                && (LastErrors.is(read) || read.argv().contains("--raw"))
+                        ? logged(read)
                         : simulated.execute(batch, watch);
             }
             if (batch.ops().getFirst() instanceof Op.Exec exec && exec.argv().containsAll(HostLogs.STOP)) {

@@ -44,8 +44,8 @@ class ReadyWorkloadsTest {
     }
 
     private static String explained(String pod, String events) {
-        return ReadyWorkloads.explained(
-                        List.of(UNMET), path -> json("{'items': [" + (path.endsWith("/pods") ? pod : events) + "]}"))
+        return new AwaitedPods(path -> json("{'items': [" + (path.endsWith("/pods") ? pod : events) + "]}"))
+                .explained(List.of(UNMET))
                 .getFirst()
                 .toString();
     }
@@ -56,12 +56,12 @@ class ReadyWorkloadsTest {
                 "{'metadata': {'namespace': 'shop', 'name': 'db-1', 'ownerReferences': [{'controller': true, 'kind': 'StatefulSet', 'name': 'db'}]},"
                         + " 'spec': {'nodeName': 'w2'}, 'status': {'containerStatuses': [{'state': {'waiting': {'reason': 'ErrImagePull', 'message': 'not found'}}}]}}";
         var events =
-                "{'lastTimestamp': '2026-02', 'reason': 'FailedCreate', 'message': 'exceeded quota'}, {'lastTimestamp': '2026-01', 'message': 'old'}";
+                "{'lastTimestamp': '2026-02-01T00:00:00Z', 'reason': 'FailedCreate', 'message': 'exceeded quota'}, {'lastTimestamp': '2026-01-01T00:00:00Z', 'message': 'old'}";
         assertEquals(DB + "; the pod db-1 on w2 is not ready: ErrImagePull: not found", explained(pod, events));
         assertEquals(DB + "; FailedCreate: exceeded quota", explained("", events));
-        assertEquals(List.of(UNMET), ReadyWorkloads.explained(List.of(UNMET), _ -> ""));
+        assertEquals(List.of(UNMET), new AwaitedPods(_ -> "").explained(List.of(UNMET)));
         var known = List.of(UNMET.because("exceeded quota"));
-        assertEquals(known, ReadyWorkloads.explained(known, _ -> json("{'items': [" + pod + "]}")));
+        assertEquals(known, new AwaitedPods(_ -> json("{'items': [" + pod + "]}")).explained(known));
     }
 
     @Test

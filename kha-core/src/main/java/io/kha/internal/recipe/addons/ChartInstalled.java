@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Retry;
+import io.kha.internal.step.AwaitedRelease;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Fleet;
@@ -243,7 +244,8 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
                 .with(files.values());
         var ops = Lists.with(
                 Lists.concat(files.ops(), ChartKinds.ops(chart, fleet)),
-                call.detached(Helm.limit(chart.timeout()), Helm.disturbed(chart, fleet)));
+                new AwaitedRelease(chart.namespace(), chart.name(), chart.waits(), chart.timeout())
+                        .on(call.detached(Helm.limit(chart.timeout()), Helm.disturbed(chart, fleet))));
         return Lists.concat(ops, unrendered(seen));
     }
 

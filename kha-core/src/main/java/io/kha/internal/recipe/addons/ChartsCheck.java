@@ -2,6 +2,7 @@ package io.kha.internal.recipe.addons;
 
 import io.kha.Chart;
 import io.kha.Diagnostic;
+import io.kha.internal.model.AwaitedPods;
 import io.kha.internal.model.Charts;
 import io.kha.internal.model.UnreadSecrets;
 import io.kha.internal.objects.LiveObjects;
@@ -9,7 +10,6 @@ import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
-import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.Finding;
@@ -71,10 +71,12 @@ public final class ChartsCheck extends NamedCheck implements ClassifyingCheck {
                 continue; // other checks tell why
             }
             var unexcused = ChartReady.unexcused(chart, fleet);
-            for (var what : ChartReady.lacking(chart, fleet)) {
-                var describe = "kubectl -n " + what.namespace() + " describe pods";
-                var look = Remedies.of("run ", Remedies.inspect(List.of(), describe));
-                boolean excused = !unexcused.contains(what);
+            for (var lack : ChartReady.lacking(chart, fleet)) {
+                boolean excused = !unexcused.contains(lack);
+                var what = excused
+                        ? lack
+                        : AwaitedPods.in(fleet).explained(List.of(lack)).getFirst();
+                var look = AwaitedPods.remedy(what);
                 var text = about + what + (excused ? RepairWaits.EXCUSE : "");
                 findings.add(chart.waits() && !excused ? error(fleet, "", text, look) : warning(fleet, "", text, look));
             }
@@ -87,6 +89,10 @@ public final class ChartsCheck extends NamedCheck implements ClassifyingCheck {
         var parts = Charts.of(fleet.cluster()).stream()
                 .flatMap(chart -> Stream.<Supplier<Object>>of(
                         () -> ChartRepaired.lines(chart, fleet),
+                        () -> ChartReady.lacking(chart, fleet).stream()
+                                .map(List::of)
+                                .map(AwaitedPods.in(fleet)::explained)
+                                .toList(),
                         () -> ChartState.deployed(Revision.of(chart, fleet))
                                 .map(it -> ChartObjects.changes(chart, it, fleet))));
         LiveObjects.together(parts.toList(), Known::asked); // the findings tell of reads that fail

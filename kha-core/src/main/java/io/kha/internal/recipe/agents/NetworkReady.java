@@ -5,6 +5,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
+import io.kha.internal.model.AwaitedPods;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.EndpointPlaced;
 import io.kha.internal.model.NetworkAddons;
@@ -175,19 +176,22 @@ public final class NetworkReady extends NamedStep {
                     .filter(wait -> !NetworkWorkloads.exists(wait, workloads(wait, fleet))
                             || !fleet.cluster().outForRepair().isEmpty()
                             || Releases.nodesTakePods(fleet)) // or other checks tell why
-                    .flatMap(wait -> NetworkWorkloads.lacking(wait, workloads(wait, fleet)).stream()
-                            .map(line -> error(
-                                    fleet,
-                                    "",
-                                    "the pod network is not ready: " + line,
-                                    Remedies.of(stalled, Remedy.APPLY.as("apply the definition"))
-                                            .or(
-                                                    "if that does not help, run ",
-                                                    Remedies.inspect(
-                                                            List.of(),
-                                                            "kubectl -n "
-                                                                    + wait.names()
-                                                                            .get(1) + " get pods,events")))))
+                    .flatMap(wait ->
+                            AwaitedPods.in(fleet)
+                                    .explained(NetworkWorkloads.lacking(wait, workloads(wait, fleet)))
+                                    .stream()
+                                    .map(line -> error(
+                                            fleet,
+                                            "",
+                                            "the pod network is not ready: " + line,
+                                            Remedies.of(stalled, Remedy.APPLY.as("apply the definition"))
+                                                    .or(
+                                                            "if that does not help, run ",
+                                                            Remedies.inspect(
+                                                                    List.of(),
+                                                                    "kubectl -n "
+                                                                            + wait.names()
+                                                                                    .get(1) + " get pods,events")))))
                     .toList();
         }
     }

@@ -1,9 +1,6 @@
 package io.kha.internal.recipe.workloads;
 
-import io.kha.internal.model.NetworkWorkloads;
 import io.kha.internal.model.ObjectConditions;
-import io.kha.internal.model.ReadyWorkloads;
-import io.kha.internal.model.ReleaseWorkloads;
 import io.kha.internal.objects.Unmet;
 import io.kha.transport.Op;
 import java.util.List;
@@ -31,19 +28,5 @@ public final class OwnConditions {
      */
     public static Optional<List<Unmet>> lacking(Op.AwaitCondition wait, String list, UnaryOperator<String> get) {
         return ObjectConditions.lacking(wait, list, new RepairExcuse(wait.excused(), get)::covers);
-    }
-
-    /**
-     * Adds the causes that pods and events give to the result of {@link #lacking}, after a wait has failed.
-     *
-     * @param get returns the API's answer to a GET of a path, or an empty text
-     * @return empty if kha knows no causes for the wait's condition
-     */
-    public static Optional<List<Unmet>> explained(
-            Op.AwaitCondition wait, List<Unmet> lacking, UnaryOperator<String> get) {
-        return List.of(ReadyWorkloads.CONDITION, ReleaseWorkloads.CONDITION, NetworkWorkloads.CONDITION)
-                        .contains(wait.condition())
-                ? Optional.of(ReadyWorkloads.explained(lacking, get))
-                : Optional.empty();
     }
 }

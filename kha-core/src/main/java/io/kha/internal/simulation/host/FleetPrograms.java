@@ -15,6 +15,7 @@ public final class FleetPrograms {
     public final Map<String, Program> byName = new TreeMap<>();
     public final Map<String, Daemon> daemons = new TreeMap<>();
     public Predicate<String> registry = _ -> true;
+    public Predicate<String> crashing = _ -> false;
     public volatile boolean downloaded;
 
     Daemon daemon(String program) {

@@ -2,6 +2,7 @@ package io.kha.internal.simulation.kubernetes;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.objects.Admission;
@@ -265,23 +266,23 @@ public record ApiVerbs(ApiObjects objects, String version) {
         return new ApiAnswer(status, body.toString());
     }
 
-    /** The objects of a list that lack what is waited for, each in words. */
-    public static List<String> lacking(ObjectNode list, Op.AwaitCondition op) {
-        var lacking = new ArrayList<String>();
+    /** The objects of a list that lack what is waited for. */
+    public static List<Unmet> lacking(ObjectNode list, Op.AwaitCondition op) {
+        var lacking = new ArrayList<Unmet>();
         op.names().stream()
                 .filter(name -> !Selectors.has(list, name, op.condition()))
-                .forEach(name -> lacking.add(name + ": not " + op.condition()));
+                .forEach(name -> lacking.add(Unmet.of(name, "not " + op.condition())));
         int there = 0;
         for (var item : op.atLeast() == 0 ? List.<JsonNode>of() : list.path("items")) {
             if (item.at("/metadata/deletionTimestamp").isMissingNode()) {
                 there++;
                 if (!Selectors.has(item, op.condition())) {
-                    lacking.add(asText(item.at("/metadata/name")) + ": not " + op.condition());
+                    lacking.add(Unmet.of(asText(item.at("/metadata/name")), "not " + op.condition()));
                 }
             }
         }
         if (there < op.atLeast()) {
-            lacking.add("there are " + there + " of " + op.atLeast());
+            lacking.add(Unmet.of("there are " + there + " of " + op.atLeast()));
         }
         return lacking;
     }

@@ -63,7 +63,7 @@ public final class Controllers {
         var managers = leases.lead("kube-controller-manager");
         leases.lead("kube-scheduler");
         var pods = new LinkedHashMap<String, ObjectNode>();
-        var replicas = new Replicas(objects, this::alive, pods);
+        var replicas = new Replicas(objects, this::alive, pods, new FailingPods(fleet));
         staticPods(pods);
         if (managers) {
             expire();
@@ -147,6 +147,7 @@ public final class Controllers {
             return true;
         }
         var daemonSet = objects.list("daemonsets", "").stream()
+                .filter(d -> !new FailingPods(fleet).crashes(d))
                 .map(d -> asText(d.at("/metadata/name")))
                 .flatMap(name -> NETWORK.matcher(name).results())
                 .map(found -> found.group().replace("-", ""))

@@ -22,10 +22,12 @@ final class Replicas {
     private final Predicate<String> alive;
     private final Map<String, ObjectNode> pods;
     private final Admission admission;
+    private final FailingPods failing;
     private final List<ObjectNode> endedRollouts = new ArrayList<>();
 
     /** @param pods gets the pods that are to exist, by {@code namespace/name} */
-    Replicas(ApiObjects objects, Predicate<String> alive, Map<String, ObjectNode> pods) {
+    Replicas(ApiObjects objects, Predicate<String> alive, Map<String, ObjectNode> pods, FailingPods failing) {
+        this.failing = failing;
         this.objects = objects;
         this.alive = alive;
         this.pods = pods;
@@ -52,7 +54,7 @@ final class Replicas {
             var fits = Scheduler.obstacle(node, pod.path("spec")).isEmpty();
             wanted += fits ? 1 : 0;
             if (old == null ? fits && refusal(pod).isEmpty() : !Scheduler.expels(node, pod.path("spec"))) {
-                var runs = place(pod, name(node));
+                var runs = place(set, pod, name(node));
                 there += fits ? 1 : 0;
                 ready += fits && runs ? 1 : 0;
             }
@@ -91,8 +93,7 @@ final class Replicas {
             }
             there++;
             if (stays || !open.isEmpty()) {
-                place(pod, stays ? was : name(open.get(i % open.size())));
-                ready++;
+                ready += place(deployment, pod, stays ? was : name(open.get(i % open.size()))) ? 1 : 0;
             } else {
                 Scheduler.leavePending(pod, all.stream().flatMap(each -> obstacle(each, spec).stream()));
                 pods.put(Controllers.key(pod), pod);
@@ -154,9 +155,9 @@ final class Replicas {
     }
 
     /** Returns whether the pod is Ready. */
-    private boolean place(ObjectNode pod, String node) {
+    private boolean place(ObjectNode workload, ObjectNode pod, String node) {
         pods.put(Controllers.key(pod), Controllers.running(pod, node, alive.test(node)));
-        return alive.test(node);
+        return alive.test(node) && !failing.fails(workload, pod, stored(pod));
     }
 
     private static String name(ObjectNode object) {

@@ -2,6 +2,8 @@ package io.kha.internal.simulation.transport;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.model.AwaitedPods;
+import io.kha.internal.model.PodWatch;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.internal.simulation.base.Json;
@@ -129,18 +131,20 @@ public final class SimulatedApi extends BatchingConnection {
 
     private OpResult await(Op.AwaitCondition op, Watch watch) throws InterruptedException {
         var deadline = fleet.clock().instant().plus(op.deadline());
+        var pods = new PodWatch(this::body, watch, fleet.clock().instant());
         while (true) {
             requireOpen();
             var lacking = lacking(op);
-            if (lacking.isEmpty()) {
+            if (pods.isMet(lacking, fleet.clock().instant())) {
                 return new OpResult(0, "", "");
             }
-            if (!fleet.clock().instant().isBefore(deadline)) {
-                var explained = OwnConditions.explained(op, lacking, this::body);
-                return new OpResult(137, "", Unmet.join("\n", explained.orElse(lacking)));
+            boolean fails = pods.ends(op, lacking, fleet.clock().instant());
+            if (fails || (!lacking.isEmpty() && !fleet.clock().instant().isBefore(deadline))) {
+                var state = Unmet.join("\n", new AwaitedPods(this::body).explained(lacking));
+                return fails ? stopped(state, PodWatch.WHY) : new OpResult(137, "", state);
             }
             if (!watch.needless().isEmpty()) {
-                return new OpResult(1, "", Unmet.join("\n", lacking) + "\nkha stopped waiting: " + watch.needless());
+                return stopped(Unmet.join("\n", lacking), watch.needless());
             }
             if (!shared.traffic.awaitOthers(shared.lock)) {
                 shared.elapse(op.interval());
@@ -148,8 +152,18 @@ public final class SimulatedApi extends BatchingConnection {
         }
     }
 
+    private static OpResult stopped(String state, String why) {
+        return new OpResult(1, "", state + "\nkha stopped waiting: " + why);
+    }
+
+    /** The answer to a GET; empty if there is none. The simulated API has no logs. */
     private String body(String path) {
-        return verbs().get(path).body();
+        try {
+            var answer = verbs().get(path);
+            return answer.found() && !path.contains("/log?") ? answer.body() : "";
+        } catch (TransportException _) {
+            return "";
+        }
     }
 
     private List<Unmet> lacking(Op.AwaitCondition op) {
@@ -159,10 +173,7 @@ public final class SimulatedApi extends BatchingConnection {
                 return answer.status() == 0 ? List.of(Unmet.of(answer.body())) : List.of();
             }
             var list = verbs().get(op.path()).body();
-            return OwnConditions.lacking(op, list, this::body)
-                    .orElseGet(() -> ApiVerbs.lacking(Json.read(list), op).stream()
-                            .map(Unmet::of)
-                            .toList());
+            return OwnConditions.lacking(op, list, this::body).orElseGet(() -> ApiVerbs.lacking(Json.read(list), op));
         } catch (TransportException e) {
             return List.of(Unmet.of(String.valueOf(e.getMessage())));
         }

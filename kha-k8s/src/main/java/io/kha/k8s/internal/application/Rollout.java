@@ -2,8 +2,13 @@ package io.kha.k8s.internal.application;
 
 import io.kha.ErrorCode;
 import io.kha.KhaException;
+import io.kha.internal.model.AwaitedPods;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Patience;
+import io.kha.internal.objects.PodTrouble;
+import io.kha.internal.objects.Trouble;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,21 +17,21 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Waits until pods are ready. Ends early when the same trouble lasts a minute, such as an image that cannot be pulled, and otherwise when
+ * Waits until pods are ready. Ends early when a pod fails for good, as with an image that cannot be pulled, and otherwise when
  * nothing has become ready for as long as the Deployment's {@code progressDeadlineSeconds} say.
  */
 public final class Rollout {
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final long LASTING = Duration.ofMinutes(1).toNanos();
 
     private final Api api;
     private final Function<String, KhaException> failure;
     private final Map<Workload, Doc> open = new HashMap<>();
-    private final Map<String, Long> since = new HashMap<>();
+    private final Patience pods;
 
     private Rollout(Api api, Function<String, KhaException> failure) {
         this.api = api;
         this.failure = failure;
+        this.pods = new Patience(api::text);
     }
 
     /**
@@ -92,38 +97,40 @@ public final class Rollout {
         return Duration.ofSeconds(seconds == 0 ? 600 : seconds).toNanos();
     }
 
-    /** Whether some trouble has been seen at each look for a minute. */
+    /** Whether a pod fails for good, or has had no place or no permission for about a minute. */
     private boolean lasts() {
-        var now = new HashMap<String, Long>();
+        var awaited = new ArrayList<Doc>();
+        var stuck = new ArrayList<String>();
         open.forEach((workload, object) -> {
-            if (object.is("ReplicaFailure")) {
-                now.put(workload + " replicas", System.nanoTime());
-            }
-            for (var pod : workload.unready(api, object)) {
-                var lasting = PodTrouble.lasting(pod);
-                if (!lasting.isEmpty()) {
-                    now.put(workload + " " + lasting, System.nanoTime());
-                }
+            var unready = workload.unready(api, object);
+            awaited.addAll(AwaitedPods.current(unready));
+            if (object.is("ReplicaFailure")
+                    || unready.stream()
+                            .anyMatch(pod ->
+                                    pod.condition("PodScheduled").text("reason").equals("Unschedulable"))) {
+                stuck.add(workload.toString());
             }
         });
-        since.keySet().retainAll(now.keySet());
-        now.forEach(since::putIfAbsent);
-        return since.values().stream().anyMatch(first -> System.nanoTime() - first > LASTING);
+        return pods.isOver(awaited, this::nearby, stuck, Instant.now());
+    }
+
+    private List<Doc> nearby() {
+        return open.keySet().stream()
+                .map(Workload::namespace)
+                .distinct()
+                .flatMap(namespace ->
+                        AwaitedPods.current(api.list("/api/v1/namespaces/" + namespace + "/pods")).stream())
+                .toList();
     }
 
     private String reasons() {
-        var troubles = new ArrayList<Trouble>();
+        var troubles = new ArrayList<Object>();
         open.forEach((workload, object) -> {
             var making = making(workload, object);
             if (!making.isEmpty()) {
                 troubles.add(new Trouble(workload.toString(), "the pods cannot be created", making, room(making)));
             }
-            for (var pod : workload.unready(api, object)) {
-                var trouble = PodTrouble.of(api, pod);
-                if (troubles.stream().noneMatch(trouble::like)) {
-                    troubles.add(trouble);
-                }
-            }
+            troubles.addAll(PodTrouble.ofEach(api::text, workload.unready(api, object)));
         });
         if (troubles.isEmpty()) {
             troubles.add(new Trouble(

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.application;
 
+import io.kha.internal.model.AwaitedPods;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.RolloutStatus;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An object of a manifest that keeps pods running, or a single pod.
@@ -39,11 +41,12 @@ public record Workload(String kind, String namespace, String name, String path) 
                 : new RolloutStatus(kind, now).serves();
     }
 
-    /** Its pods that are not ready. */
+    /** Its pods that are not ready, without those that a rollout is about to replace. */
     List<Doc> unready(Api api, Doc now) {
         var pods = kind.equals("Pod") ? List.of(now) : api.list(Kinds.pods(namespace, labels(now)));
-        return pods.stream()
-                .filter(pod -> !Pods.ready(pod) && !Pods.leaving(pod))
+        var ended = pods.stream().filter(pod -> Pods.ended(pod) && !Pods.leaving(pod));
+        return Stream.concat(AwaitedPods.current(pods).stream(), ended)
+                .filter(pod -> !Pods.ready(pod))
                 .toList();
     }
 

@@ -1,5 +1,7 @@
 package io.kha.k8s.internal.client;
 
+import io.kha.internal.model.AwaitedPods;
+import io.kha.internal.model.PodWatch;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.workloads.OwnConditions;
@@ -9,6 +11,7 @@ import io.kha.transport.OpResult;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -32,17 +35,20 @@ public record Wait(Reach reach) {
 
     public OpResult carryOut(Op.AwaitCondition op, Watch watch) throws InterruptedException {
         var end = System.nanoTime() + op.deadline().toNanos();
+        var pods = new PodWatch(this::body, watch, Instant.now());
         while (true) {
             var look = look(op);
-            if (look.unmet().isEmpty()) {
+            if (pods.isMet(look.unmet(), Instant.now())) {
                 return new OpResult(0, "", "");
             }
             var hopeless = watch.hopeless(Unready.nodes(op, look.unmet(), look.items()));
-            var left = end - System.nanoTime();
+            if (hopeless.isEmpty() && pods.ends(op, look.unmet(), Instant.now())) {
+                hopeless = PodWatch.WHY;
+            }
+            var left = look.unmet().isEmpty() ? op.interval().toNanos() : end - System.nanoTime();
             if (left <= 0 || !hopeless.isEmpty()) {
-                var own = OwnConditions.explained(op, look.unmet(), this::body);
-                var why = own.isPresent()
-                        ? Unmet.join("\n", own.get())
+                var why = look.items().isEmpty()
+                        ? Unmet.join("\n", new AwaitedPods(this::body).explained(look.unmet()))
                         : String.join("\n", new Unready(reach).explained(op, look.unmet(), look.items()));
                 return hopeless.isEmpty() ? new OpResult(137, "", Change.end(why)) : stopped(why, hopeless);
             }
@@ -60,7 +66,8 @@ public record Wait(Reach reach) {
     /** The answer to a GET; empty if there is none, because the failure is told without its cause then. */
     private String body(String path) {
         try {
-            return PagedReads.get(reach, path).body();
+            var answer = PagedReads.get(reach, path);
+            return answer.found() ? answer.body() : "";
         } catch (TransportException _) {
             return "";
         } catch (InterruptedException _) {

@@ -1,10 +1,12 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.internal.model.AwaitedPods;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.objects.Kinds;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.RolloutStatus;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.AllAddons;
@@ -45,6 +47,12 @@ final class ManifestsServe extends ApiCheck {
         var objects = cache.of(fleet.cluster());
         // For all add-ons together, because a check has only a few rounds of reads.
         ManifestsDrift.changes(objects.all().map(item -> item.in(api)).toList(), api);
+        LiveObjects.together(
+                objects.all()
+                        .filter(item -> RolloutStatus.canBeAwaited(fleet)
+                                && ManifestsReady.lack(item, api, fleet).isPresent())
+                        .toList(),
+                item -> explained(item, api, fleet));
         for (var addon : AllAddons.manifests(fleet.cluster())) {
             var name = "the add-on " + addon.name();
             if (objects.refusal(addon.name()).orElse(null) instanceof Decision.Refused refused) {
@@ -100,26 +108,35 @@ final class ManifestsServe extends ApiCheck {
             return; // other checks tell why
         }
         for (var item : items) {
-            var namespace = Kinds.namespace(item.assumed().path());
-            var remedy = namespace.isEmpty()
+            var lack = ManifestsReady.lack(item, api, fleet);
+            if (lack.isEmpty()) {
+                continue;
+            }
+            var workload = explained(item, api, fleet);
+            var remedy = workload.namespace().isEmpty()
                     ? Remedies.of(
                             "run ",
-                            Remedies.inspect(
-                                    List.of(),
-                                    "kubectl describe " + item.kind() + " "
-                                            + item.object().name()))
-                    : Remedies.of(
-                            "look for the cause with ",
-                            Remedies.inspect(List.of(), "kubectl -n " + namespace + " get pods,events"));
-            var what = ManifestsReady.lack(item, api, fleet).map(lack -> addon + " is not ready: " + lack);
-            if (what.isPresent() && ManifestsReady.isExcused(item, items, api, fleet)) {
-                findings.warning("", what.get() + RepairWaits.EXCUSE, remedy);
-            } else if (what.isPresent() && awaited) {
+                            Remedies.inspect(List.of(), "kubectl describe " + item.kind() + " " + workload.name()))
+                    : AwaitedPods.remedy(workload);
+            var what = addon + " is not ready: " + lack.get();
+            var why = workload.cause().isEmpty() ? "" : "; " + workload.cause();
+            if (ManifestsReady.isExcused(item, items, api, fleet)) {
+                findings.warning("", what + RepairWaits.EXCUSE, remedy);
+            } else if (awaited) {
                 boolean exists = Doc.object(api, item.in(api).path()).isPresent();
-                findings.error(exists ? Kind.NONE : Kind.DIFFERS, "", what.get(), remedy);
-            } else if (what.isPresent()) {
-                findings.warning("", what.get(), remedy);
+                findings.error(exists ? Kind.NONE : Kind.DIFFERS, "", what + why, remedy);
+            } else {
+                findings.warning("", what + why, remedy);
             }
         }
+    }
+
+    /** An object that does not serve, with the cause that its pods give. */
+    private static Unmet explained(Item item, Seen api, Fleet fleet) {
+        var live = Doc.object(api, item.assumed().path()).orElseGet(item::object);
+        var workload = Unmet.ofWorkload(item.kind(), live.node(), "");
+        return workload.namespace().isEmpty()
+                ? workload
+                : AwaitedPods.in(fleet).explained(List.of(workload)).getFirst();
     }
 }

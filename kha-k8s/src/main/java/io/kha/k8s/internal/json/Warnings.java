@@ -1,7 +1,6 @@
 package io.kha.k8s.internal.json;
 
 import io.kha.internal.objects.Doc;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,7 @@ public record Warnings(Map<String, String> byName) {
 
     public static Warnings of(List<Doc> events) {
         var named = events.stream()
-                .sorted(Comparator.comparing(Warnings::when))
+                .sorted(Comparator.comparing(Doc::lastSeen))
                 .flatMap(event -> Stream.of(event.text("involvedObject", "name"), event.text("source", "host"))
                         .filter(name -> !name.isEmpty())
                         .map(name -> Map.entry(
@@ -30,18 +29,6 @@ public record Warnings(Map<String, String> byName) {
                                 event.text("reason") + ": "
                                         + event.text("message").strip())));
         return new Warnings(named.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (_, b) -> b)));
-    }
-
-    /** A newer event has its times in other places than an older one. */
-    public static Instant when(Doc event) {
-        return Stream.of(
-                        event.text("lastTimestamp"),
-                        event.text("series", "lastObservedTime"),
-                        event.text("eventTime"),
-                        event.text("metadata", "creationTimestamp"))
-                .map(Doc::instant)
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
     }
 
     /** The last warning about an object, to be added to a message; empty when there is none. */

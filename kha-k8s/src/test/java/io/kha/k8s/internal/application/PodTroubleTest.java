@@ -3,6 +3,7 @@ package io.kha.k8s.internal.application;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.PodTrouble;
 import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.PlainServer;
 import io.kha.k8s.internal.json.Yamls;
@@ -28,7 +29,8 @@ class PodTroubleTest {
                 exchange.getResponseBody().write(bytes);
             }
         })) {
-            return PodTrouble.of(new Api(server.client), Yamls.read(pod)).toString();
+            return PodTrouble.ofEach(new Api(server.client)::text, List.of(Yamls.read(pod)))
+                    .getFirst();
         }
     }
 

@@ -82,11 +82,13 @@ class WaitTest {
                 ApiDocs.list(
                         pod("other"),
                         pod("web-5f-x")
-                                .replace("\"labels\"", "\"ownerReferences\":[{\"name\":\"web-5f\"}],\"labels\"")));
+                                .replace(
+                                        "\"labels\"",
+                                        "\"ownerReferences\":[{\"controller\":true,\"kind\":\"Deployment\",\"name\":\"web\"}],\"labels\"")));
         var op = new Op.AwaitCondition(
                 "rolled out", path, List.of(), 0, "io.kha/RolledOut", Duration.ZERO, Duration.ZERO);
         assertEquals(
-                "shop/web: updatedReplicas is 0 of 1\n  pod web-5f-x: CrashLoopBackOff on w1",
+                "shop/Deployment/web: updatedReplicas is 0 of 1; the pod web-5f-x on w1 is not ready: CrashLoopBackOff",
                 new Wait(answering(answers)).carryOut(op, Watch.NONE).err());
     }
 

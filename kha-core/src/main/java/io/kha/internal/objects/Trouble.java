@@ -1,4 +1,4 @@
-package io.kha.k8s.internal.application;
+package io.kha.internal.objects;
 
 /**
  * Why a pod, or the object that makes it, is not ready.
@@ -8,12 +8,7 @@ package io.kha.k8s.internal.application;
  * @param said what the cluster or the pod said about it, in lines; may be empty
  * @param remedy what to do
  */
-record Trouble(String where, String what, String said, String remedy) {
-
-    /** Whether another pod has the same trouble. */
-    boolean like(Trouble other) {
-        return what.equals(other.what) && remedy.equals(other.remedy);
-    }
+public record Trouble(String where, String what, String said, String remedy) {
 
     @Override
     public String toString() {
