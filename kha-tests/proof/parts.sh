@@ -186,6 +186,7 @@ each_part() {
   "$1" adoption-seeds 10 "simulated: 100 clusters of kubeadm with random edits are adopted, grown, upgraded, renewed and restored" simulated AdoptionSeedsTest -Dkha.adoption.first=-4 -Dkha.adoptions=100
   "$1" removed-fixes 3 "simulated: five fixes are taken out, one at a time, and the crossing finds each" "$root/kha-tests/src/test/removed-fixes"
   "$1" drift-simulated 3 "simulated: each file of a node is edited or deleted before each operation that writes files" simulated DriftCrossingTest -Dkha.stride=1
+  "$1" flag-sweep 25 "simulated: each flag of the components and each kubelet field is set by hand on one host, and the first remedy is followed" sweep FlagSweepTest
   "$1" seeds-dual-stack 5 "simulated: 1,000 schedules of faults and 30 walks with IPv4 and IPv6" simulated SeedsTest,WalkTest -Dkha.seed.first=46000000 -Dkha.seeds=1000 -Dkha.walk.first=46000000 -Dkha.walks=30
   "$1" seeds-pools 4 "simulated: 1,000 schedules of faults and 30 walks with pools" simulated SeedsTest,WalkTest -Dkha.seed.first=47000000 -Dkha.seeds=1000 -Dkha.walk.first=47000000 -Dkha.walks=30
   "$1" seeds-proxies 6 "simulated: 1,000 schedules of faults and 30 walks with a proxy on every node" simulated SeedsTest,WalkTest -Dkha.seed.first=-1000 -Dkha.seeds=1000 -Dkha.walk.first=-30 -Dkha.walks=30

@@ -7,6 +7,7 @@ import io.kha.Plan;
 import io.kha.testing.SimulatedFleet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Matcher;
 
 /** What somebody changes in a node's file. The file has the mark for as long as the edit lasts. */
 record HandEdit(String host, String path, String name, String mark, String pattern, String replacement) {
@@ -19,8 +20,7 @@ record HandEdit(String host, String path, String name, String mark, String patte
             flag("kube-controller-manager", "terminated-pod-gc-threshold", "77"),
             flag("etcd", "heartbeat-interval", "150"),
             flag("etcd", "quota-backend-bytes", "3000000000"),
-            new HandEdit(
-                    "m2", manifest("kube-scheduler"), "--leader-elect", "elect=false", "elect=true", "elect=false"),
+            new HandEdit("m2", manifest("kube-scheduler"), "--leader-elect", "elect=True", "elect=true", "elect=True"),
             volume("kube-scheduler", "/srv/plugins"),
             field("kube-apiserver", "the variable GOGC", "GOGC", "env: [{name: GOGC, value: '50'}]"),
             field("etcd", "resources.limits.memory", "3Gi", "resources: {limits: {memory: 3Gi}}"),
@@ -37,6 +37,32 @@ record HandEdit(String host, String path, String name, String mark, String patte
         var word = "--" + name + "=" + value;
         return new HandEdit(
                 "m2", manifest(program), "--" + name, word, "( +- )" + program + "\n", "$0$1" + word + "\n");
+    }
+
+    /** Sets a flag of a component, or with the program {@code fields} a kubelet field, in place of any value that it has. */
+    static HandEdit setting(String program, String name, String value) {
+        var word = "--" + name + "=" + value;
+        var quoted = Matcher.quoteReplacement(word);
+        return switch (program) {
+            case "fields" ->
+                new HandEdit(
+                        "m2", CONFIG, name, value, "(?m)^" + name + ":.*\n([ -].*\n)*|\\z", name + ": " + value + "\n");
+            case "kubelet" ->
+                new HandEdit("m2", FLAGS, "--" + name, word, "--" + name + "=[^ \"]*|(?=\"\n)", " " + quoted);
+            default ->
+                new HandEdit(
+                        "m2",
+                        manifest(program),
+                        "--" + name,
+                        word,
+                        "( +- )(" + program + "\n)(?:((?: +- .*\n)*?) +- \"?--" + name + "=.*\n)?",
+                        "$1$2$3$1\"" + quoted + "\"\n");
+        };
+    }
+
+    /** The same edit on another host. */
+    HandEdit on(String other) {
+        return new HandEdit(other, path, name, mark, pattern, replacement);
     }
 
     static HandEdit field(String program, String name, String mark, String yaml) {

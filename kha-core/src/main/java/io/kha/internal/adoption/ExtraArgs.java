@@ -1,5 +1,6 @@
 package io.kha.internal.adoption;
 
+import io.kha.internal.checks.Judgement;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -90,7 +91,7 @@ public record ExtraArgs(Seen seen) {
 
     /** Another host's kubelet would not start with this host's address, or without the file that a setting names. */
     static boolean isPortable(String name, Object value, Seen host) {
-        return !name.matches("(?i).*(conf|config|file|config-dir|bin-dir)")
+        return !Judgement.of(Judgement.KUBELET, name, value).is(Judgement.Kind.NEEDS_PREPARATION)
                 && !List.of(value.toString().split("[^\\w.:]|(?<=\\.\\d{1,3}):", -1))
                         .contains(host.host().address());
     }

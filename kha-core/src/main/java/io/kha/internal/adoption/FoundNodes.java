@@ -2,6 +2,7 @@ package io.kha.internal.adoption;
 
 import io.kha.Cluster;
 import io.kha.InvalidClusterException;
+import io.kha.internal.checks.Judgement;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Ip;
@@ -61,7 +62,9 @@ public final class FoundNodes {
         var fields = shared(nodes, node -> Given.tree("kubelet", node.kubeletFields()));
         fields.entrySet()
                 .removeIf(field -> KubeletFields.isCommon(field.getKey())
-                        || FoundPools.OF_ONE_HOST.contains(field.getKey())
+                        || FoundPools.OF_JOIN.contains(field.getKey())
+                        || !Judgement.of(Judgement.KUBELET, field.getKey(), field.getValue())
+                                .mayGoToAll(true)
                         || !ExtraArgs.isPortable(
                                 field.getKey(),
                                 field.getValue(),

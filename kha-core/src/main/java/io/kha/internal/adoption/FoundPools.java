@@ -9,6 +9,7 @@ import io.kha.InvalidClusterException;
 import io.kha.Kubeadm;
 import io.kha.Pool;
 import io.kha.Taint;
+import io.kha.internal.checks.Judgement;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.releases.Release;
@@ -37,9 +38,8 @@ public final class FoundPools {
     private static final Pattern TAINTS_OF_OTHERS = Pattern.compile(
             "(node\\.(cloudprovider\\.)?kubernetes\\.io|node\\.cilium\\.io|karpenter\\.sh|weave\\.works)/.*|\\w+ClusterAutoscaler");
 
-    /** These belong to one host, or count only when it joins. */
-    static final List<String> OF_ONE_HOST = List.of(
-            "address", "node-ip", "provider-id", "providerID", "node-labels", PoolKubelet.TAINTS, "registerWithTaints");
+    /** These count only when a host joins. Pools have the labels and taints that the nodes have now. */
+    static final List<String> OF_JOIN = List.of("node-labels", PoolKubelet.TAINTS, "registerWithTaints");
 
     private static final Pool NOTHING = Pool.named("");
 
@@ -129,7 +129,10 @@ public final class FoundPools {
                         .equals(plain.kubeadm().kubelet().get(field.getKey())));
         fields.putAll(node.poolFields());
         for (var settings : List.<Map<String, ?>>of(flags, fields)) {
-            settings.keySet().removeIf(name -> OF_ONE_HOST.contains(name) || KubeletFields.isCommon(name));
+            settings.entrySet()
+                    .removeIf(it -> OF_JOIN.contains(it.getKey())
+                            || KubeletFields.isCommon(it.getKey())
+                            || Judgement.isOfOneKubelet(it.getKey(), it.getValue()));
         }
         return pool.kubeletArgs(flags)
                 .kubelet(Release.of(plain).kubeletReadsDropIns() && !ownDropIns ? fields : Map.of());

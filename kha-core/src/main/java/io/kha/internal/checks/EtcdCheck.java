@@ -5,7 +5,6 @@ import io.kha.Etcd;
 import io.kha.internal.model.Draft;
 import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.releases.Architecture;
-import io.kha.internal.releases.EtcdFlags;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
@@ -71,7 +70,7 @@ final class EtcdCheck implements Check {
         findings.port("etcd.peerPort", etcd.peerPort());
         findings.flags("etcd.extraArgs", etcd.extraArgs());
         etcd.extraArgs().keySet().stream()
-                .filter(EtcdFlags.OWN::contains)
+                .filter(flag -> Judgement.of(Judgement.ETCD, flag, "").is(Judgement.Kind.CONTROLLED))
                 .sorted()
                 .forEach(flag -> findings.error(
                         "etcd.extraArgs",

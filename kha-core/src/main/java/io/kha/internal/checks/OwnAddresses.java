@@ -7,32 +7,24 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.OwnUrls;
-import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds a host's own address in the settings that say where a program listens. A client's setting may well name a host. */
+/** Checks that the flags and fields which go to several hosts suit all of them, and the placeholder for a host's own address. */
 public final class OwnAddresses implements Check {
-    private static final Pattern LISTENS = Pattern.compile("(?i).*(bind-?address|listen|advertise).*|address");
-    private static final Pattern BETWEEN = Pattern.compile("[/,\\[\\]]|(?<=\\.\\d{1,3}):");
-
-    /** Whether a flag or field tells a program to listen at this address, or to advertise it. */
-    public static boolean has(String name, String value, String address) {
-        return LISTENS.matcher(name).matches() && BETWEEN.splitAsStream(value).anyMatch(address::equals);
-    }
-
     /** The value that listens on any host. Empty where a program also tells others that address. */
-    public static Optional<String> forAll(String name, String value, String address) {
+    public static Optional<String> forAll(String name, String value, Host host) {
+        var address = host.address();
         var any = address.contains(":") ? "::" : "0.0.0.0";
         // A second listener on the same port, as on loopback, could not bind beside it.
         return Stream.of(value.split(",", -1))
-                .filter(part -> has(name, part, address) && !name.matches(".*(advertise|client-urls|peer-urls).*"))
+                .filter(part -> Judgement.listener(name, part, List.of(host)).isPresent()
+                        && !name.matches(".*(advertise|client-urls|peer-urls).*"))
                 .map(part -> part.replace(address, any))
                 .findFirst();
     }
@@ -40,41 +32,18 @@ public final class OwnAddresses implements Check {
     @Override
     public void check(Draft draft, Findings findings) {
         var nodes = Lists.concat(draft.masters(), draft.workers());
-        check("etcd.extraArgs", draft.etcd().extraArgs(), draft.etcdMembers(), findings);
+        check(Judgement.ETCD, "etcd.extraArgs", draft.etcd().extraArgs(), draft.etcdMembers(), draft, findings);
         draft.etcd().extraArgs().forEach((name, value) -> ownUrls(name, value, draft, findings));
-        check("kubeadm.kubelet", draft.kubeadm().kubelet(), nodes, findings);
+        check(Judgement.KUBELET, "kubeadm.kubelet", draft.kubeadm().kubelet(), nodes, draft, findings);
         for (var program : Component.values()) {
             check(
+                    key(program),
                     "kubeadm.extraArgs." + key(program),
                     draft.kubeadm().extraArgs(program),
                     program == Component.KUBELET ? nodes : draft.masters(),
+                    draft,
                     findings);
             draft.kubeadm().extraArgs(program).forEach((name, value) -> bind(program, name, value, draft, findings));
-        }
-        if (draft.masters().size() > 1 && draft.binaries() == null) {
-            forOneMaster(draft, findings);
-        }
-    }
-
-    /** Flags that suit a single master, and that an adoption may have imported from it. */
-    private static void forOneMaster(Draft draft, Findings findings) {
-        for (var program : List.of(Component.CONTROLLER_MANAGER, Component.SCHEDULER)) {
-            if ("false".equals(draft.kubeadm().extraArgs(program).get("leader-elect"))) {
-                findings.warning(
-                        "kubeadm.extraArgs." + key(program) + ".leader-elect",
-                        "without leader election, the instances on several masters work against each other",
-                        KeyEdits.remove("the flag").and(Remedies.manual(", and apply that before you add masters")));
-            }
-        }
-        var servers = draft.kubeadm().extraArgs(Component.APISERVER).getOrDefault("etcd-servers", "");
-        var named = draft.masters().stream()
-                .filter(master -> servers.contains("//" + Ip.bracketed(master.address()) + ":"))
-                .toList();
-        if (draft.etcd().isStacked() && named.size() == 1 && !servers.contains(",")) {
-            findings.warning(
-                    "kubeadm.extraArgs.apiserver.etcd-servers",
-                    "all API servers use only the etcd member on " + named.getFirst() + ", and fail with that host",
-                    KeyEdits.remove("the flag, so that each uses the member on its own master"));
         }
     }
 
@@ -120,21 +89,33 @@ public final class OwnAddresses implements Check {
         return program.name().toLowerCase(Locale.ROOT).replace("_m", "M");
     }
 
-    private static void check(String where, Map<String, ?> settings, List<Host> hosts, Findings findings) {
-        settings.forEach((name, value) -> hosts.stream()
-                .filter(host -> hosts.size() > 1 && has(name, value.toString(), host.address()))
-                .limit(1)
-                .forEach(host -> {
-                    var path = where + "." + Shown.plain(name);
-                    var what = "the value has the address of " + host + ", but the other hosts would get it too";
-                    if (name.contains("advertise")) { // they would still start
-                        findings.warning(path, what, KeyEdits.remove("it, so that each host advertises its own"));
-                        return;
-                    }
-                    var remedy = forAll(name, value.toString(), host.address())
-                            .map(all -> Remedies.of("to listen on all addresses, use " + all, Remedies.set(path, all)))
-                            .orElse(Remedies.of("remove the setting", Remedies.remove(path)));
-                    findings.error(path, what + ", and could not listen there", remedy);
-                }));
+    /** Only what cannot start is an error, because definitions that earlier releases accepted must still open. */
+    private static void check(
+            String program, String where, Map<String, ?> settings, List<Host> hosts, Draft draft, Findings findings) {
+        settings.forEach((name, value) -> {
+            var path = where + "." + Shown.plain(name);
+            var judgement =
+                    Judgement.of(program, name, value, hosts, draft.etcd().isStacked());
+            boolean unfit = switch (judgement.kind()) {
+                case OF_ONE_HOST -> hosts.size() > 1;
+                case LOWERS_AVAILABILITY ->
+                    hosts.size() > 1 && !(draft.binaries() != null && name.equals("leader-elect"));
+                case LOWERS_SECURITY -> draft.hardening() == null; // which names the benchmark's rule instead
+                case FINE, NEEDS_PREPARATION, OF_TODAYS_HOSTS -> false;
+                case CONTROLLED, DANGEROUS -> false; // errors of EtcdCheck
+            };
+            if (!unfit) {
+                return;
+            }
+            var owner = Judgement.listener(name, value.toString(), hosts);
+            if (owner.isEmpty() || name.contains("advertise")) { // the others would still start
+                findings.warning(path, judgement.why(), KeyEdits.remove("the setting"));
+                return;
+            }
+            var remedy = forAll(name, value.toString(), owner.get())
+                    .map(all -> Remedies.of("to listen on all addresses, use " + all, Remedies.set(path, all)))
+                    .orElse(Remedies.of("remove the setting", Remedies.remove(path)));
+            findings.error(path, judgement.why() + ", and could not listen there", remedy);
+        });
     }
 }

@@ -127,10 +127,11 @@ final class PoolCheck implements Check {
                     "the pool " + Shown.plain(pool.name()) + " has no hosts, so its settings apply to no node",
                     "list the pool's hosts (only the pool named masters needs no list)");
         }
-        Stream.of("node-ip", "provider-id", "providerID")
-                .filter(name -> nodes > 1
-                        && (pool.kubeletArgs().containsKey(name)
-                                || pool.kubelet().containsKey(name)))
+        Stream.<Map<String, ?>>of(pool.kubeletArgs(), pool.kubelet())
+                .flatMap(settings -> settings.entrySet().stream())
+                .filter(it -> nodes > 1 && Judgement.isOfOneKubelet(it.getKey(), it.getValue()))
+                .map(Map.Entry::getKey)
+                .filter(name -> !KubeletFields.isCommon(name)) // no pool may have these
                 .forEach(name -> findings.error(
                         where,
                         name + " must differ for each host, but the pool has " + nodes + " hosts",

@@ -90,6 +90,11 @@ final class FleetView implements Fleet {
         return view;
     }
 
+    @Override
+    public boolean adopts() {
+        return before() != null;
+    }
+
     private @Nullable Overlay before() {
         return overlay == null ? null : overlay.adopted();
     }

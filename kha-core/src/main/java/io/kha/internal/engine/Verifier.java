@@ -242,7 +242,11 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
 
     /** Asks a check for its findings, and reads what it needs but has not announced. */
     private void ask(Check check, Fleet fleet, OneCause findings) throws InterruptedException {
-        for (int round = 0; round < ROUNDS; round++) {
+        // A round reads one host, and kha's own advice may ask each master about several files.
+        int rounds = Harmless.isOwn(check)
+                ? ROUNDS * (1 + 2 * fleet.cluster().masters().size())
+                : ROUNDS;
+        for (int round = 0; round < rounds; round++) {
             try {
                 readFurther(check, fleet);
                 for (var it : ClassifyingCheck.run(check, fleet)) {
@@ -273,7 +277,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                         Diagnostic.Severity.ERROR,
                         check.id(),
                         "",
-                        "the Java code of this check still asks for more data from the cluster after " + ROUNDS
+                        "the Java code of this check still asks for more data from the cluster after " + rounds
                                 + " rounds",
                         "list the files, commands and objects that the check needs in Check.reads, and ask for the same ones on every call"));
     }

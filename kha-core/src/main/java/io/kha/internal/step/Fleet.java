@@ -19,6 +19,11 @@ public interface Fleet extends io.kha.step.Fleet {
     /** Values that an apply creates, such as keys. */
     Cells cells();
 
+    /** Whether the plan adopts nodes. Every view then shows them as kha's already. */
+    default boolean adopts() {
+        return false;
+    }
+
     /** The same hosts without the planned changes. Its answers bind a saved plan, like this fleet's: the plan is refused if they change. */
     default Fleet beforePlan() {
         return this;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Etcd;
-import io.kha.internal.releases.EtcdFlags;
+import io.kha.internal.checks.Judgement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +103,7 @@ class UnitTextsTest {
                 List.of("heartbeat-interval"),
                 flags.stream()
                         .map(flag -> flag.split("=")[0])
-                        .filter(name -> !EtcdFlags.OWN.contains(name))
+                        .filter(name -> !Judgement.of(Judgement.ETCD, name, "").is(Judgement.Kind.CONTROLLED))
                         .toList());
     }
 }

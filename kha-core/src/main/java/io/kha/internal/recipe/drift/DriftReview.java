@@ -13,6 +13,7 @@ import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reboot;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
@@ -56,16 +57,25 @@ public final class DriftReview {
                                 it.remedy().and(", and ", Remedy.RETRY))));
     }
 
-    /** Refuses a plan that would start a component from an invalid file. A restore starts all of them. */
+    /** Refuses a plan that would start a component from an invalid file. A restore starts all of them. A dangerous flag of etcd also keeps members from being added. */
     public static List<Diagnostic> invalid(Reviewer.Draft plan) {
         var fleet = plan.fleet();
         boolean restores = Trait.ENDS_RESTORE.isIn(plan.recipe());
         var rewrite = restores ? Remedy.RETRY.as("plan again, which recreates it") : LostFiles.APPLY;
+        boolean grows = plan.steps().stream()
+                .filter(StepId.KUBEADM_JOIN_STACKED::is)
+                .anyMatch(step -> !Known.orElse(
+                        () -> Roles.isMaster(fleet.seen(fleet.cluster().host(step.host()))), false));
         return each(
                 plan,
                 (seen, ops) -> InvalidFiles.on(seen, fleet, rewrite).stream()
                         .filter(_ -> HostScript.subjects("rebuild", ops).isEmpty())
-                        .map(it -> restores || (it.path().equals(NodeFile.CONFIG) && restartsKubelet(ops))
+                        .map(it -> restores
+                                        || (it.path().equals(NodeFile.CONFIG) && restartsKubelet(ops))
+                                        || (grows
+                                                && new HarmfulFlags(seen, fleet)
+                                                        .ofDangerous()
+                                                        .contains(it))
                                 ? Reported.error(fleet, seen.host().name(), it.sentence(), it.remedy())
                                 : Reported.warning(fleet, seen.host().name(), it.sentence(), it.remedy())));
     }

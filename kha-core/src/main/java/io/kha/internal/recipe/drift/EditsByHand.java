@@ -138,13 +138,21 @@ final class EditsByHand implements Comparison {
         if (!areCompared(seen.host(), fleet.cluster())) {
             return List.of();
         }
+        var harmful = new HarmfulFlags(seen, fleet);
+        var invalid = InvalidFiles.on(seen, fleet, LostFiles.APPLY);
+        var dangerous = harmful.dangerous().keySet();
+        var copies = harmful.ofOtherMasters(LostFiles.APPLY).stream()
+                .map(Drift::path)
+                .toList();
         var edits = all(Baseline.Source.ANY, seen, fleet).stream()
+                .filter(edit -> !copies.contains(edit.path()) && !dangerous.contains(edit.name()))
                 .map(edit -> new Drift(
                         edit.path(),
                         Drift.Kind.EDITED,
                         "is edited: " + edit.name() + " " + edit.verb(),
-                        edit.howToKeep(fleet).or("otherwise undo the edit in the file")))
+                        new Keeping(edit, fleet)
+                                .or(() -> new PutBack(edit.path(), seen, fleet).remedies("undo the edit in the file"))))
                 .toList();
-        return Lists.concat(InvalidFiles.on(seen, fleet, LostFiles.APPLY), edits);
+        return Lists.concat(invalid, edits);
     }
 }

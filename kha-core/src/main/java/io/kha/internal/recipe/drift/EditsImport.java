@@ -13,7 +13,6 @@ import io.kha.internal.checks.OwnAddresses;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.settings.KubeProxyEdits;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
 /** Puts the edits that {@link DriftCheck} reports into a definition. It is a check, so that the engine reads what it asks for. */
@@ -60,7 +60,7 @@ public final class EditsImport extends NamedCheck implements ClassifyingCheck {
         if (scope.host().equals(Fleet.API)) {
             return List.of(ApiLists.KUBEADM_CONFIG);
         }
-        return Lists.concat(Roles.reads(), new EditsByHand().reads(scope));
+        return Lists.concat(Roles.reads(), new EditsByHand().reads(scope), new RunningFlags().reads(scope));
     }
 
     @Override
@@ -91,7 +91,7 @@ public final class EditsImport extends NamedCheck implements ClassifyingCheck {
             }
         }
         var taken = new ArrayList<>(owners.keySet());
-        taken.removeIf(edit -> !suits(edit, owners, isOfKubelet(edit) ? nodes : masters, fleet));
+        taken.removeIf(edit -> !suits(edit, owners, edit.isOfKubelet() ? nodes : masters, fleet));
         var imported = with(taken);
         var cluster = masters.stream()
                 .filter(master -> managed && EditsByHand.areCompared(master.host(), given))
@@ -118,35 +118,26 @@ public final class EditsImport extends NamedCheck implements ClassifyingCheck {
         return remedy.to(Diagnostic.warning(where, what, "").withCode(ErrorCode.DRIFT), given.wording());
     }
 
-    private static boolean isOfKubelet(Edit edit) {
-        return edit.path().equals(NodeFile.CONFIG) || edit.path().equals(NodeFile.FLAGS);
-    }
-
     private static boolean isPatch(Edit edit) {
         return edit.keptBy().orElseThrow().path("kubeadm").has("patches");
     }
 
     /** Masters are meant to be alike, but one kubelet's edit may be for its hardware. */
     private boolean suits(Edit edit, Map<Edit, List<String>> owners, List<Seen> alike, Fleet fleet) {
-        if (edit.keptBy()
-                        .filter(kept -> !kept.toString().contains(SecretRule.MASK))
-                        .isEmpty()
-                || edit.ownAddress(fleet).isPresent()
-                || edit.name().equals("providerID")
-                // A list of today's members would outlive them.
-                || (edit.name().equals("--etcd-servers") && given.etcd().isStacked())
-                || FixedSettings.differsBetweenNodes(edit.name(), edit.path(), fleet)) {
+        var shared = owners.getOrDefault(edit, List.of()).size() == alike.size();
+        if (Keeping.objection(edit, owners.getOrDefault(edit, List.of()), shared, fleet)
+                        .isPresent()
+                || edit.keptBy().orElseThrow().toString().contains(SecretRule.MASK)) {
             return false;
         }
-        var shared = owners.getOrDefault(edit, List.of()).size() == alike.size();
         if (!managed) {
             return shared
-                    && !isOfKubelet(edit)
+                    && !edit.isOfKubelet()
                     && !isPatch(edit)
                     && !edit.keptBy().get().has("images");
         }
         return shared
-                || (!isOfKubelet(edit)
+                || (!edit.isOfKubelet()
                         && owners.keySet().stream()
                                 .filter(it -> it.path().equals(edit.path())
                                         && it.name().equals(edit.name()))
@@ -156,10 +147,10 @@ public final class EditsImport extends NamedCheck implements ClassifyingCheck {
     /** The definition with these edits. Those that would make it invalid are taken out of the list. */
     private Cluster with(List<Edit> edits) {
         // Some flags are valid only together.
-        return merged(given, edits).orElseGet(() -> {
+        return ifValid(given, edits).orElseGet(() -> {
             var cluster = given;
             for (var edit : List.copyOf(edits)) {
-                var next = merged(cluster, List.of(edit));
+                var next = ifValid(cluster, List.of(edit));
                 cluster = next.orElse(cluster);
                 edits.removeIf(it -> it.equals(edit) && next.isEmpty());
             }
@@ -167,16 +158,21 @@ public final class EditsImport extends NamedCheck implements ClassifyingCheck {
         });
     }
 
-    private static Optional<Cluster> merged(Cluster cluster, List<Edit> edits) {
+    private static Optional<Cluster> ifValid(Cluster cluster, List<Edit> edits) {
+        return FoundNodes.ifValid(cluster, adding(edits, cluster));
+    }
+
+    /** Gives a cluster's builder the settings that keep these edits. */
+    static Consumer<Cluster.Builder> adding(List<Edit> edits, Cluster cluster) {
         var settings = edits.stream().map(edit -> edit.keptBy().orElseThrow()).toList();
         var etcd = new TreeMap<String, String>();
         settings.forEach(kept -> etcd.putAll(KubeadmSettings.arguments(kept.at("/etcd/extraArgs"))));
-        return FoundNodes.ifValid(cluster, c -> {
+        return c -> {
             settings.forEach(kept -> merge(kept, c));
             if (!etcd.isEmpty()) {
                 c.etcd(cluster.etcd().extraArgs(etcd));
             }
-        });
+        };
     }
 
     private static void merge(JsonNode kept, Cluster.Builder cluster) {
@@ -206,6 +202,10 @@ public final class EditsImport extends NamedCheck implements ClassifyingCheck {
         kubeadm.path("certSans")
                 .forEach(name -> cluster.kubeadm(
                         k -> k.certSans(Lists.with(k.certSans(), asText(name)).toArray(String[]::new))));
+        if (kubeadm.has("kubeProxy")) {
+            cluster.kubeadm(
+                    k -> k.kubeProxy(Documents.fields(kubeadm.path("kubeProxy").toString())));
+        }
         if (kubeadm.has("patches")) {
             cluster.kubeadm(k -> k.patches(KubeadmSettings.arguments(kubeadm.path("patches"))));
         }

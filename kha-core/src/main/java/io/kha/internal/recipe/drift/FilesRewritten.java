@@ -106,7 +106,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         var ops = new ArrayList<>(List.of(NodeBack.AWAITED.begin()));
         var phases = new LinkedHashSet<String>();
         for (var file : lost) {
-            var refusal = refusal(file, now.seen(seen.host()), now);
+            var refusal = refusal(file, restoring, now.seen(seen.host()), now);
             if (refusal.isPresent()) {
                 return refusal.get();
             } else if (file.kind() == NodeFile.Kind.KUBELET) {
@@ -229,7 +229,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         return Apiservers.existing(fleet).stream().map(fleet::seen);
     }
 
-    private Optional<Decision> refusal(NodeFile file, Seen seen, Fleet fleet) {
+    static Optional<Decision> refusal(NodeFile file, boolean restoring, Seen seen, Fleet fleet) {
         var host = seen.host().name();
         var cluster = fleet.cluster();
         var moved = LostFiles.moved(file, seen, fleet);

@@ -6,12 +6,13 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.Patches;
 import io.kha.internal.step.Fleet;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the files that a kubelet cannot parse. No plan overwrites them, because they may hold edits to keep. */
+/** Finds the files from which no component should start. No plan overwrites them, because they may hold edits to keep. */
 final class InvalidFiles {
     private InvalidFiles() {}
 
@@ -34,6 +35,7 @@ final class InvalidFiles {
             var remedy = Remedies.of("correct it", LostFiles.orAnew(host, NodeFile.CONFIG, rewrite));
             all.add(new Drift(NodeFile.CONFIG, Drift.Kind.BROKEN, "is not valid YAML", remedy));
         }
-        return all;
+        var harmful = new HarmfulFlags(seen, fleet);
+        return Lists.concat(all, harmful.ofDangerous(), harmful.ofOtherMasters(rewrite));
     }
 }

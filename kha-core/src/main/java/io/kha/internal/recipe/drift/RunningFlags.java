@@ -49,6 +49,19 @@ final class RunningFlags implements Comparison {
                 .toList();
     }
 
+    /** Whether the static pod of a manifest has no process, although another one on the host has. */
+    static boolean failsAlone(String path, Seen seen) {
+        var running = seen.get(PROCESSES)
+                .out()
+                .lines()
+                .filter(line -> !line.isBlank())
+                .toList();
+        return !running.isEmpty()
+                && Patches.TARGETS.stream()
+                        .filter(pod -> Apiservers.manifest(pod).path().equals(path))
+                        .anyMatch(pod -> running.stream().noneMatch(line -> line.split("\t", 2)[0].endsWith(pod)));
+    }
+
     private static Optional<Drift> drift(String pod, Seen seen) {
         var written = Lists.stream(StaticPod.of(seen, pod).spec().path("containers"))
                 .filter(container -> asText(container.at("/command/0")).equals(pod))

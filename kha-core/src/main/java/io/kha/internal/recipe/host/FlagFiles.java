@@ -81,6 +81,22 @@ public final class FlagFiles {
         return missing(files.toList(), seen, fleet, coming);
     }
 
+    /** Tells of a file that a master would lack if the definition were edited like this. */
+    public static Optional<String> lackedWith(Cluster edited, Fleet fleet) {
+        for (var master : fleet.answering(edited.masters())) {
+            var seen = fleet.seen(master);
+            var files = new ArrayList<>(named(master, edited));
+            files.removeAll(named(master, fleet.cluster()));
+            var problems = Known.asked(
+                    () -> missing(files, seen, fleet, edited.system().files()::containsKey));
+            if (!problems.orElse(List.of()).isEmpty()) {
+                return Optional.of("on " + master + ", "
+                        + problems.orElseThrow().getFirst().what());
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Whether a restore leaves the flag to the next apply. kubeadm gives a joining master no flag that is new to the cluster. */
     private static boolean isLeft(Named file, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();

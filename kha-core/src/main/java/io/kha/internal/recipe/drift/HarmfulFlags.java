@@ -1,0 +1,99 @@
+package io.kha.internal.recipe.drift;
+
+import static io.kha.internal.util.JsonTrees.asText;
+
+import io.kha.Host;
+import io.kha.internal.adoption.InForce;
+import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.checks.Judgement;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.remedy.Remedies;
+import io.kha.internal.render.Patches;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.util.Lists;
+import io.kha.step.Seen;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Finds the flags in a master's manifests that do harm. It needs neither notes nor the API, which may be down because of them. */
+record HarmfulFlags(Seen seen, Fleet fleet) {
+    private boolean applies() {
+        return NodeFile.areKnown(fleet.cluster()) && fleet.cluster().masters().contains(seen.host());
+    }
+
+    /** The dangerous flags and variables of a stacked etcd, by the names of their edits. */
+    Map<String, Judgement> dangerous() {
+        var all = new TreeMap<String, Judgement>();
+        if (applies() && fleet.cluster().etcd().isStacked()) {
+            var etcd = StaticPod.of(seen, Judgement.ETCD);
+            etcd.flags().forEach((flag, value) -> all.put("--" + flag, Judgement.of(Judgement.ETCD, flag, value)));
+            etcd.container().path("env").forEach(it -> {
+                var name = asText(it.path("name"));
+                all.put(
+                        StaticPod.VARIABLE + name,
+                        Judgement.of(Judgement.ETCD, name.replaceFirst("^ETCD_", ""), asText(it.path("value"))));
+            });
+        }
+        all.values().removeIf(it -> !it.is(Judgement.Kind.DANGEROUS));
+        return all;
+    }
+
+    List<Drift> ofDangerous() {
+        var path = StackedEtcd.MANIFEST.path();
+        return dangerous().entrySet().stream()
+                .map(it -> new Drift(
+                        path,
+                        Drift.Kind.BROKEN,
+                        "has " + it.getKey() + ", so " + it.getValue().why(),
+                        new PutBack(path, seen, fleet).remedies("take " + it.getKey() + " out of the file")))
+                .toList();
+    }
+
+    /** The manifests that have a component listen at another master's address or advertise it, as a copy of that master's file does. */
+    List<Drift> ofOtherMasters(Remedies rewrite) {
+        return Patches.TARGETS.stream()
+                .filter(_ -> applies())
+                .flatMap(pod -> ofOtherMaster(pod, rewrite).stream())
+                .toList();
+    }
+
+    private Optional<Drift> ofOtherMaster(String pod, Remedies rewrite) {
+        var cluster = fleet.cluster();
+        var path = Apiservers.manifest(pod).path();
+        var others = cluster.masters().stream()
+                .filter(master -> !master.equals(seen.host()))
+                .toList();
+        var component = InForce.COMPONENTS.get(pod);
+        var defined = component == null
+                ? cluster.etcd().extraArgs()
+                : cluster.kubeadm().extraArgs(component);
+        var owners = new TreeMap<String, Host>();
+        StaticPod.of(seen, pod)
+                .flags()
+                .forEach((flag, value) -> Judgement.listener(flag, value, others)
+                        .filter(other -> !value.equals(defined.get(flag)) && !hasMoved(other))
+                        .ifPresent(other -> owners.put("--" + flag, other)));
+        return Optional.ofNullable(owners.firstEntry())
+                .map(first -> new Drift(
+                        path,
+                        Drift.Kind.BROKEN,
+                        "has the address of " + first.getValue() + " in " + Lists.few(List.copyOf(owners.keySet())),
+                        new PutBack(path, seen, fleet).ofBroken("put this host's name and address into it", rewrite)));
+    }
+
+    /** If masters have exchanged their addresses, no file is wrong. */
+    private boolean hasMoved(Host master) {
+        return fleet.answers(master)
+                && Known.orElse(
+                        () -> Stream.ofNullable(StaticPod.of(fleet.advisory().seen(master), "kube-apiserver")
+                                        .flags()
+                                        .get("advertise-address"))
+                                .anyMatch(it -> !it.equals(master.address())),
+                        false);
+    }
+}

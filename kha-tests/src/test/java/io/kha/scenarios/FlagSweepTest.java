@@ -1,0 +1,177 @@
+package io.kha.scenarios;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.kha.KhaException;
+import io.kha.fixtures.Sample;
+import io.kha.internal.releases.KubeletFields;
+import io.kha.internal.util.Lists;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Sets each flag of the real components, and each kubelet field, by hand on one host, and follows verify's first remedy. It must not be
+ * refused, loop, or lower the tolerance. {@code -Dkha.stride=1} takes all settings, {@code -Dkha.flags=PATTERN} those whose
+ * {@code PROGRAM NAME=VALUE} has a match, and {@code -Dkha.onlyPlans=true} leaves out the applies.
+ */
+@Tag("slow")
+class FlagSweepTest {
+    /** The settings for which a person has to act, with the reason. */
+    private static final Map<String, String> BY_HAND =
+            Map.of("kube-apiserver encryption-provider-config=.*", "a new manifest might not read the Secrets");
+
+    private static final String FILE = "/etc/kubernetes/pki/mine";
+
+    private record Setting(String program, String name, String value) {
+        @Override
+        public String toString() {
+            return program + " " + name + "=" + value;
+        }
+    }
+
+    /** Both values of a switch, and for an address that of the edited host and that of another master. */
+    private static List<String> values(String name, String type) {
+        if (type.startsWith("bool")) {
+            return List.of("true", "false");
+        }
+        if (type.matches("u?int.*|float.*|number|Level")) {
+            return List.of(name.matches("(?i)(.*-)?port|.*[a-z]Port") ? "10777" : "7");
+        }
+        if (type.equals("duration")) {
+            return List.of("7m0s");
+        }
+        if (name.matches("(?i).*(urls?|servers|master|server-url)")) {
+            var port = name.equals("master") ? ":6443" : ":2379";
+            return List.of("https://OWN" + port, "https://10.0.0.11" + port);
+        }
+        if (type.equals("ip") || name.matches("(?i).*(address|-ip|hostname)")) {
+            return List.of("OWN", "10.0.0.11");
+        }
+        if (name.matches("(?i).*(file|conf|config|-certificate|-key|-authority|path|dir)")) {
+            return List.of(FILE);
+        }
+        return List.of(
+                name.contains("authorization-mode") ? "AlwaysAllow" : type.startsWith("map") ? "mine=true" : "mine");
+    }
+
+    /** YAML for a kubelet field. A nested type gives one value for each of its fields. */
+    private static List<String> fieldValues(String name, String type) {
+        if (type.startsWith("[]") || type.startsWith("{}")) {
+            var item = fieldValues(name, type.substring(2)).getFirst();
+            return List.of(type.startsWith("[]") ? "[" + item + "]" : "{mine: " + item + "}");
+        }
+        var nested = new TreeMap<>(KubeletFields.of(type));
+        return nested.isEmpty()
+                ? values(name, type)
+                : nested.keySet().stream()
+                        .flatMap(key ->
+                                fieldValues(key, nested.get(key)).stream().map(it -> "{" + key + ": " + it + "}"))
+                        .toList();
+    }
+
+    private static List<Setting> settings() throws IOException {
+        var all = new ArrayList<Setting>();
+        for (var line : ComponentFlags.listed()) {
+            var row = line.split(" ", -1);
+            values(row[1], row[2]).forEach(value -> all.add(new Setting(row[0], row[1], value)));
+        }
+        new TreeMap<>(KubeletFields.of(KubeletFields.ROOT))
+                .forEach((name, type) ->
+                        fieldValues(name, type).forEach(it -> all.add(new Setting("fields", name, it))));
+        all.removeIf(it -> it.name.matches("apiVersion|kind"));
+        return all;
+    }
+
+    @Test
+    void theFirstRemedyLeadsOut() throws IOException {
+        var chosen = Pattern.compile(System.getProperty("kha.flags", ""));
+        var all = settings().stream()
+                .filter(it -> chosen.matcher(it.toString()).find())
+                .toList();
+        int stride = Sample.stride(chosen.pattern().isEmpty() ? all.size() / 20 : 1);
+        var random = new Random(Sample.firstSeed(1, Long.MAX_VALUE));
+        var ways = new TreeMap<String, Integer>();
+        var wrong = new ArrayList<String>();
+        for (int i = Sample.offset(stride); i < all.size(); i += stride) {
+            var setting = all.get(i);
+            var hosts = setting.program.matches("kubelet|fields") ? List.of("m2", "m3", "w1") : List.of("m2", "m3");
+            var host = hosts.get(random.nextInt(hosts.size()));
+            try {
+                ways.merge(followed(setting, host).toString(), 1, Integer::sum);
+            } catch (AssertionError | KhaException e) {
+                wrong.add(setting + " on " + host);
+                System.out.println(wrong.getLast() + ": " + e.getMessage());
+            }
+        }
+        System.out.println("settings by the actions taken: " + ways);
+        assertEquals(List.of(), wrong);
+    }
+
+    private static List<String> followed(Setting setting, String name) {
+        try (var operator = new FirstRemedy()) {
+            var host = operator.fleet.host(name);
+            var value = setting.value.replace("OWN", host.address());
+            var edit = HandEdit.setting(setting.program, setting.name, value).on(name);
+            var file = host.file(edit.path());
+            var before = host.text(edit.path());
+            host.write(FILE, "kind: Mine\n");
+            if (before.replaceFirst(edit.pattern(), edit.replacement()).equals(before)) {
+                return List.of("has it already");
+            }
+            edit.make(operator.fleet);
+            operator.onlyPlans = Boolean.getBoolean("kha.onlyPlans");
+            if (BY_HAND.keySet().stream().anyMatch(setting.toString()::matches)) {
+                operator.byHand = () ->
+                        host.write(edit.path(), file.mode(), file.owner(), before.getBytes(StandardCharsets.UTF_8));
+            }
+            operator.toTheEnd();
+            if (!operator.onlyPlans) {
+                assertEquals(List.of(), operator.indispensable(), "the API needs these masters");
+                // The simulated components do not all use what they are told, so the files are judged too.
+                Stream.of("m1", "m2", "m3", "w1")
+                        .filter(other -> !other.equals(name) && !setting.name.matches("(oidc|service-account).*"))
+                        .map(other -> operator.fleet.host(other).text(edit.path()))
+                        .forEach(text -> assertFalse(
+                                text.contains("leader-elect=false")
+                                        || text.contains("AlwaysAllow")
+                                        || (value.contains(host.address())
+                                                && text.contains(setting.name + "=" + value)),
+                                "the edit has spread"));
+            }
+            return operator.taken;
+        }
+    }
+
+    /** {@code -Dkha.record=true} adds those that are missing. */
+    @Test
+    void theListHasTheFlagsOfTheRealBinaries() throws IOException, InterruptedException {
+        var programs = LabPrograms.find();
+        assumeTrue(programs.isPresent(), "needs the lab's binaries");
+        var real = ComponentFlags.of(programs.orElseThrow());
+        assertTrue(real.size() > 500, real::toString);
+        var names = ComponentFlags.listed().stream()
+                .map(line -> line.replaceFirst(" \\S+$", ""))
+                .toList();
+        var missing = real.stream()
+                .filter(line -> !names.contains(line.replaceFirst(" \\S+$", "")))
+                .toList();
+        if (Boolean.getBoolean("kha.record")) {
+            Files.write(ComponentFlags.FILE, new TreeSet<>(Lists.concat(ComponentFlags.listed(), missing)));
+        }
+        assertEquals(List.of(), missing);
+    }
+}
