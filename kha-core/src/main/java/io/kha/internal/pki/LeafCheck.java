@@ -146,6 +146,12 @@ public final class LeafCheck {
                 BCStyle.O);
     }
 
+    /** The common name of a certificate's subject; empty if it has none. */
+    public static String commonName(X509Certificate certificate) {
+        var subject = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+        return valuesOf(subject, BCStyle.CN).stream().findFirst().orElse("");
+    }
+
     /** The DNS names and addresses in a certificate. */
     public static List<String> names(String certificate) {
         var leaf = Certificates.first(certificate);

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.certificates.CertificatesCheck;
 import io.kha.internal.recipe.certificates.CertificatesPart;
 import io.kha.internal.recipe.certificates.ServingCertificatesCheck;
 import io.kha.internal.recipe.drift.DriftCheck;
+import io.kha.internal.recipe.drift.KeysCheck;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.endpoint.ProxyCheck;
 import io.kha.internal.recipe.endpoint.ReadyApiserversCheck;
@@ -75,6 +76,7 @@ public final class StandardChecks {
                 new DefinedFilesCheck(),
                 new SystemHolds(),
                 new IssuersCheck(),
+                new KeysCheck(),
                 new CertificatesCheck(),
                 new ServingCertificatesCheck(),
                 new SigningKeys(),

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.binaries;
 
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.pki.KeyFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.Fleet;
@@ -37,7 +38,7 @@ public final class TrustPlaced extends NamedStep {
             var outside = OutsideAuthority.authority(ca, fleet.cluster()).map(Content::of);
             var known = outside.map(content -> Set.of(content.sha256()))
                     .orElseGet(() -> ca.present(fleet).keySet());
-            var here = seen.file(ca.certificate());
+            var here = KeyFiles.trusted(seen, ca.certificate(), fleet);
             var refusal = ca.silentOwner(fleet);
             if (refusal.isPresent()) {
                 return refusal.get();

@@ -4,25 +4,20 @@ import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.recipe.base.Expiry;
-import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Kubeconfig;
-import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Scope;
-import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Finds kubeconfigs that lead elsewhere, and certificates from another CA. No key leaves the host. */
+/** Finds kubeconfigs that lead elsewhere, or trust another CA. No key leaves the host. */
 final class Credentials implements Comparison {
     static final Read.Command FIELDS = Read.passing(
             "bash",
@@ -31,9 +26,7 @@ final class Credentials implements Comparison {
             "kubeconfig-fields",
             "^ +((server|certificate-authority-data|client-certificate): [^ @]+|insecure-skip-tls-verify: true|proxy-url:)");
 
-    private static final List<Read.Certificates> CAS = Stream.of("ca", "front-proxy-ca", "etcd/ca")
-            .map(name -> new Read.Certificates(PkiFiles.FOLDER + name + PkiFiles.CERTIFICATE))
-            .toList();
+    private static final Read.Certificates CA = new Read.Certificates(NodeFile.CA);
 
     @Override
     public List<Read<?>> reads(Scope scope) {
@@ -41,8 +34,8 @@ final class Credentials implements Comparison {
             return List.of();
         }
         return scope.cluster().masters().contains(scope.host())
-                ? Lists.<Read<?>>concat(CAS, List.of(FIELDS, RotationNote.READ))
-                : List.of(FIELDS, CAS.getFirst());
+                ? List.of(FIELDS, CA, RotationNote.READ)
+                : List.of(FIELDS, CA);
     }
 
     @Override
@@ -58,15 +51,6 @@ final class Credentials implements Comparison {
                 .forEach(words -> edit(words[1], words[2].replaceAll("[\"']", ""), seen, fleet)
                         .ifPresent(
                                 what -> all.add(new Drift(words[0], Drift.Kind.EDITED, what, remedy(seen, words[0])))));
-        for (var file : NodeFile.of(seen, fleet.cluster())) {
-            if (file.kind() != NodeFile.Kind.SHARED && file.kind() != NodeFile.Kind.KUBELET && isStale(file, seen)) {
-                all.add(new Drift(
-                        file.path(),
-                        Drift.Kind.BROKEN,
-                        "has a certificate that the cluster's CA has not signed",
-                        remedy(seen, file.path())));
-            }
-        }
         return all;
     }
 
@@ -78,13 +62,14 @@ final class Credentials implements Comparison {
                         .filter(_ -> !isServer(value, fleet.cluster())
                                 && OwnFiles.applied(seen, fleet).isPresent());
             case "certificate-authority-data" -> {
-                var own = certificates(seen.get(CAS.getFirst()));
+                var own = certificates(seen.get(CA));
                 // A CA's certificate may have been extended with the same key.
                 boolean trusts = certificates(Kubeconfig.authority(Secret.of(key + ": " + value))
                                 .orElse(""))
                         .stream()
                         .anyMatch(ca -> own.stream()
-                                .anyMatch(it -> it.getPublicKey().equals(ca.getPublicKey()) || signed(ca, it)));
+                                .anyMatch(
+                                        it -> it.getPublicKey().equals(ca.getPublicKey()) || KeyFaults.signed(ca, it)));
                 yield Optional.of("trusts another CA than " + NodeFile.CA).filter(_ -> !own.isEmpty() && !trusts);
             }
             default -> Optional.of("has " + key + ", which kubeadm does not write");
@@ -98,25 +83,8 @@ final class Credentials implements Comparison {
                 || cluster.masters().stream().anyMatch(master -> url.equals(Names.apiserver(master, cluster)));
     }
 
-    /** Judges the certificates that are read for their expiry. */
-    private static boolean isStale(NodeFile file, Seen seen) {
-        var chain = certificates(Known.orElse(() -> seen.get(new Read.Certificates(file.path())), ""));
-        var cas = certificates(
-                seen.get(CAS.get(file.name().contains("etcd") ? 2 : file.name().contains("proxy") ? 1 : 0)));
-        return chain.size() == 1 && !cas.isEmpty() && cas.stream().noneMatch(ca -> signed(ca, chain.getFirst()));
-    }
-
     private static List<X509Certificate> certificates(String pem) {
         return Expiry.of(pem).isEmpty() ? List.of() : CertificateText.read(pem);
-    }
-
-    private static boolean signed(X509Certificate ca, X509Certificate certificate) {
-        try {
-            certificate.verify(ca.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException _) {
-            return false;
-        }
     }
 
     private static Remedies remedy(Seen seen, String path) {

@@ -45,13 +45,14 @@ public final class DriftCheck extends NamedCheck implements ClassifyingCheck {
         return Where.isNode(cluster, host)
                 ? List.of(
                         new LostFiles(),
+                        new LostUnits(),
                         new RuntimeConfig(),
                         new Credentials(),
                         new RunningFlags(),
                         own,
                         new EditsByHand(),
                         new KubeletOverrides())
-                : List.of(own);
+                : List.of(new LostUnits(), own);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.NodeFilesWhole;
+import io.kha.internal.recipe.pki.KeyFiles;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
@@ -35,7 +36,12 @@ import java.util.stream.Stream;
 /** Finds the {@link NodeFile}s that are missing or empty, and manifests that exist twice. */
 final class LostFiles implements Comparison {
     static final Remedies APPLY = Remedy.APPLY.as("apply a plan, which writes it again");
-    static final List<Read<?>> READS = Lists.with(NodeFile.READS, Pending.UPGRADE.read(), Credentials.FIELDS);
+    static final Remedies COPY = Remedy.APPLY
+            .as("apply a plan, which copies it from another master")
+            .or("if none has it, take it from a backup");
+
+    static final List<Read<?>> READS =
+            Lists.with(NodeFile.READS, Pending.UPGRADE.read(), Credentials.FIELDS, KeyFiles.READ);
 
     @Override
     public List<Read<?>> reads(Scope scope) {
@@ -53,7 +59,16 @@ final class LostFiles implements Comparison {
                 .toList();
     }
 
+    /** The files to write again: also keys and certificates that cannot be parsed, or do not match. */
     static List<NodeFile> on(Seen seen, Cluster cluster) {
+        var missing = missing(seen, cluster);
+        var damaged = Known.orElse(() -> KeyFaults.damaged(seen, cluster), List.<String>of());
+        return NodeFile.of(seen, cluster).stream()
+                .filter(file -> missing.contains(file) || damaged.contains(file.path()))
+                .toList();
+    }
+
+    private static List<NodeFile> missing(Seen seen, Cluster cluster) {
         var whole = listed(seen, "whole");
         return NodeFile.of(seen, cluster).stream()
                 .filter(file -> !whole.contains(file.path()) && isNeeded(file.path(), seen, cluster))
@@ -142,13 +157,9 @@ final class LostFiles implements Comparison {
     public List<Drift> drift(Seen seen, Fleet fleet) {
         var all = new ArrayList<Drift>();
         if (NodeFile.areKnown(fleet.cluster())) {
-            for (var file : on(seen, fleet.cluster())) {
+            for (var file : missing(seen, fleet.cluster())) {
                 var kind = file.isOnlyForKubeadm() ? Drift.Kind.EDITED : Drift.Kind.LOST;
-                var remedy = file.kind() == NodeFile.Kind.SHARED
-                        ? Remedy.APPLY
-                                .as("apply a plan, which copies it from another master")
-                                .or("if none has it, take it from a backup")
-                        : APPLY;
+                var remedy = file.kind() == NodeFile.Kind.SHARED ? COPY : APPLY;
                 if (Known.orElse(() -> FilesRewritten.needsFormerSettings(file, seen, fleet), false)) {
                     remedy = Remedies.of("the definition changes its settings, so first ", Remedy.WITHOUT_CHANGE);
                 }

@@ -7,6 +7,7 @@ import io.kha.internal.pki.Profile;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.pki.KeyFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
@@ -52,6 +53,7 @@ public final class EtcdCertificates extends NamedStep {
     static List<Read<?>> reads(Host host) {
         var reads = new ArrayList<Read<?>>();
         reads.add(Read.text(CaFiles.ETCD.certificate()));
+        reads.add(Read.file(CaFiles.ETCD.certificate()));
         leaves(host).forEach(leaf -> reads.addAll(leaf.reads()));
         return reads;
     }
@@ -97,7 +99,7 @@ public final class EtcdCertificates extends NamedStep {
         if (fleet.cluster().masters().contains(seen.host())) {
             return List.of();
         }
-        var here = seen.get(Read.text(CaFiles.ETCD.certificate())).sha256();
+        var here = KeyFiles.trusted(seen, CaFiles.ETCD.certificate(), fleet).sha256();
         var masters = CaFiles.ETCD.present(fleet);
         return here.isEmpty() || masters.containsKey(here) ? List.of() : List.copyOf(masters.values());
     }
@@ -106,7 +108,7 @@ public final class EtcdCertificates extends NamedStep {
     private static List<Op> authority(Seen seen, Fleet fleet) {
         Cluster cluster = fleet.cluster();
         if (cluster.masters().contains(seen.host())
-                || seen.get(Read.text(CaFiles.ETCD.certificate())).isFile()) {
+                || KeyFiles.trusted(seen, CaFiles.ETCD.certificate(), fleet).isFile()) {
             return List.of();
         }
         var content = CaFiles.ETCD.trusted(fleet);

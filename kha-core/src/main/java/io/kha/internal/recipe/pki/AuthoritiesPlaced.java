@@ -125,6 +125,7 @@ public final class AuthoritiesPlaced extends NamedStep {
             return note.isPresent();
         }
         var keys = Apiservers.existing(fleet).stream()
+                .filter(master -> KeyFiles.hasPair(fleet.seen(master), ca.certificate(), ca.key(), fleet))
                 .map(master -> fleet.seen(master).file(ca.key()).sha256())
                 .filter(digest -> !digest.isEmpty());
         return keys.distinct().count() < 2;
@@ -185,14 +186,16 @@ public final class AuthoritiesPlaced extends NamedStep {
     }
 
     private static List<Op> place(Seen seen, Fleet fleet, CaFiles ca) {
-        var certificate = seen.file(ca.certificate());
+        var certificate = KeyFiles.trusted(seen, ca.certificate(), fleet);
         var key = seen.file(ca.key());
         var keeper = ca.masterWithKey(fleet);
-        var sameKey = keeper.isEmpty()
-                || keeper.get().equals(seen.host())
-                || RotationNote.of(fleet).filter(RotationNote::hasTwoSigners).isPresent()
+        var sameKey = (keeper.isEmpty() && !KeyFiles.isEmpty(key))
+                || keeper.equals(Optional.of(seen.host()))
+                || (RotationNote.of(fleet).filter(RotationNote::hasTwoSigners).isPresent()
+                        && KeyFiles.hasPair(seen, ca.certificate(), ca.key(), fleet))
                 || key.sha256().isEmpty() // a file that is only planned has no digest yet
-                || fleet.seen(keeper.get()).file(ca.key()).sha256().equals(key.sha256());
+                || keeper.filter(it -> fleet.seen(it).file(ca.key()).sha256().equals(key.sha256()))
+                        .isPresent();
         var ops = new ArrayList<Op>();
         if (!key.isFile()
                 || !certificate.isFile()

@@ -79,7 +79,7 @@ public enum CaFiles {
     public Map<String, Host> present(Fleet fleet) {
         var found = new LinkedHashMap<String, Host>();
         for (var master : fleet.answering(fleet.cluster().masters())) {
-            var file = fleet.seen(master).file(certificate());
+            var file = KeyFiles.trusted(fleet.seen(master), certificate(), fleet);
             if (file.isFile() && !file.sha256().isEmpty()) { // a file that is only planned has no digest yet
                 found.putIfAbsent(file.sha256(), master);
             }
@@ -90,8 +90,7 @@ public enum CaFiles {
     /** A master with the certificate and the key. Masters that have them already come before masters that only will. */
     public Optional<Host> masterWithKey(Fleet fleet) {
         return fleet.answering(fleet.cluster().masters()).stream()
-                .filter(m -> fleet.seen(m).file(certificate()).isFile()
-                        && fleet.seen(m).file(key()).isFile())
+                .filter(m -> KeyFiles.hasPair(fleet.seen(m), certificate(), key(), fleet))
                 .min(Comparator.comparing(
                         m -> fleet.seen(m).file(key()).sha256().isEmpty()));
     }

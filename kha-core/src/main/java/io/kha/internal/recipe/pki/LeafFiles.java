@@ -72,7 +72,7 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
     }
 
     public List<Read<?>> reads() {
-        return List.of(Read.text(certificate()), Read.file(key()));
+        return List.of(Read.text(certificate()), Read.file(certificate()), Read.file(key()), KeyFiles.READ);
     }
 
     /**
@@ -95,7 +95,9 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
             return Optional.of("the key has the mode " + key.mode() + " and the owner " + key.owner());
         }
         return LeafCheck.reasonToRenew(
-                certificate.text(), request, seen.text(ca.certificate()), fleet.now(), renewBefore);
+                        certificate.text(), request, seen.text(ca.certificate()), fleet.now(), renewBefore)
+                .or(() -> Optional.of("the key is damaged, or does not match the certificate")
+                        .filter(_ -> Known.orElse(() -> KeyFiles.areApart(seen, certificate(), key(), fleet), false)));
     }
 
     /** Whether etcd reads the key as {@link EtcdUser}. */

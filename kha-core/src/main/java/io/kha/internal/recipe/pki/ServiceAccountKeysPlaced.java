@@ -33,8 +33,7 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep {
 
     private static List<Host> keepers(Fleet fleet) {
         return fleet.answering(fleet.cluster().masters()).stream()
-                .filter(m -> fleet.seen(m).file(KEY).isFile()
-                        && fleet.seen(m).file(PUBLIC).isFile())
+                .filter(m -> KeyFiles.hasPair(fleet.seen(m), PUBLIC, KEY, fleet))
                 .toList();
     }
 
@@ -51,7 +50,8 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep {
     /** Refuses when a running cluster has lost one or both keys. kha puts no new keys in their place. */
     private static Optional<Decision> lost(Fleet fleet) {
         var holder = fleet.answering(fleet.cluster().masters()).stream()
-                .filter(m -> fleet.seen(m).file(KEY).exists())
+                .filter(m -> fleet.seen(m).file(KEY).exists()
+                        && !KeyFiles.isEmpty(fleet.seen(m).file(KEY)))
                 .findFirst();
         return ControlPlane.existingCluster(fleet)
                 .map(user -> Decision.refused(

@@ -23,6 +23,7 @@ public final class Processes {
             if (!program.equals("kubelet")) {
                 add(parts.pods.launches(host), program, all);
             }
+            all.removeIf(launch -> parts.units.startFiles.fails(host, launch));
         }
         return all;
     }
@@ -53,7 +54,7 @@ public final class Processes {
         return !of(host, program).isEmpty();
     }
 
-    static String name(Launch launch) {
+    public static String name(Launch launch) {
         var program = launch.argv().getFirst();
         return program.substring(program.lastIndexOf('/') + 1);
     }

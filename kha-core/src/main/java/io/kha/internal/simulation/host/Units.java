@@ -26,6 +26,7 @@ public final class Units {
     private record Started(Launch launch, Daemon daemon, String digest, boolean announces) {}
 
     private final transient SimulatedHost host;
+    final transient StartFiles startFiles = new StartFiles();
     private final transient Files files;
     private final transient Changes changes;
     private final transient Map<String, Optional<String>> definitions = new HashMap<>();
@@ -215,6 +216,7 @@ public final class Units {
                 start(name, false);
             }
         }
+        startFiles.boot(host);
     }
 
     private void launch(String name, UnitFile unit) {
@@ -283,7 +285,9 @@ public final class Units {
     }
 
     private Daemon.State stateOf(Started process) {
-        return waits(process) ? Daemon.State.ACTIVATING : process.daemon().state(host, process.launch());
+        return waits(process) || startFiles.fails(host, process.launch())
+                ? Daemon.State.ACTIVATING
+                : process.daemon().state(host, process.launch());
     }
 
     private String active(String name) {

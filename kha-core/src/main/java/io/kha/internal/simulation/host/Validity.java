@@ -9,10 +9,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** How long the certificates in a host's files are valid. Reading one is slow, so each is read once. Guarded by the fleet's lock. */
+/** The certificates in a host's files, and how long they are valid. Reading one is slow, so each is read once. Guarded by the fleet's lock. */
 public final class Validity {
     private final SimulatedHost host;
     private final Map<String, Optional<Lifetime>> known = new HashMap<>();
+
+    private final Map<String, PemFile> parsed = new HashMap<>();
 
     Validity(SimulatedHost host) {
         this.host = host;
@@ -30,6 +32,11 @@ public final class Validity {
         } catch (BadPemException _) {
             return Optional.empty(); // programs of the simulation do not look at what a file holds
         }
+    }
+
+    /** The certificates and keys in a file or kubeconfig. */
+    public PemFile pem(String path) {
+        return parsed.computeIfAbsent(HostParts.of(host).files.followed(path), PemFile::of);
     }
 
     public boolean expired(String path) {

@@ -175,12 +175,17 @@ public record KubeadmCertificates(SimulatedHost host, Duration validity) {
         for (var user : new TreeMap<>(USERS).entrySet()) {
             if (List.of("all", user.getKey()).contains(name)) {
                 var text = host.text(FOLDER + user.getKey());
-                var data = Base64Text.encode(client(user.getValue()).certificate());
+                var leaf = client(user.getValue());
                 if (!text.isEmpty()) {
                     write(
                             FOLDER + user.getKey(),
                             "0600",
-                            text.replaceFirst("(client-certificate-data: )\\S+", "$1" + data));
+                            text.replaceFirst(
+                                            "(client-certificate-data: )\\S+",
+                                            "$1" + Base64Text.encode(leaf.certificate()))
+                                    .replaceFirst(
+                                            "(client-key-data: )\\S+",
+                                            "$1" + Base64Text.encode(leaf.key().revealText())));
                 }
                 said.append(text.isEmpty() ? "MISSING! " : "")
                         .append("certificate embedded in ")

@@ -1,11 +1,15 @@
 package io.kha.internal.simulation.kubernetes;
 
 import io.kha.Secret;
+import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.ServiceAccountKeys;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.util.LineEndings;
+import io.kha.internal.util.TextDigest;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
@@ -13,6 +17,8 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
@@ -33,6 +39,10 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequestBuilder;
 
 /** Keys and certificate requests on a host. The requests are real, so that a test can sign them; the keys are always RSA. */
 public final class Openssl {
+    private static final Predicate<String> SURVEYED = Pattern.compile(
+                    "/etc/kubernetes/([^/]+\\.conf|pki/(sa\\.pub|kha-encryption\\.yaml|(etcd/)?[^/]+\\.(crt|key)))")
+            .asMatchPredicate();
+
     private Openssl() {}
 
     /** {@code openssl pkey -pubout -in FILE}. */
@@ -44,6 +54,32 @@ public final class Openssl {
         return key.isEmpty()
                 ? Program.failed(1, "Could not open file")
                 : Program.ok(ServiceAccountKeys.of(Secret.of(key)).publicKey());
+    }
+
+    /** What kha's {@code public-keys} prints. */
+    public static String publicKeys(SimulatedHost host) {
+        var parts = HostParts.of(host);
+        var pki = parts.files.real(Trust.PKI);
+        var lines = new StringBuilder();
+        for (var path : Stream.of(host.below("/etc/kubernetes"), host.below(pki), List.of(Kubelet.CERTIFICATE))
+                .flatMap(List::stream)
+                .map(path -> path.replace(pki, Trust.PKI))
+                .filter(path ->
+                        path.equals(Kubelet.CERTIFICATE) ? host.file(path).exists() : SURVEYED.test(path))
+                .distinct()
+                .toList()) {
+            var text = parts.files.followed(path);
+            var pem = parts.validity.pem(path);
+            lines.append(path + " digest " + TextDigest.of(text) + "\n");
+            lines.append(path.endsWith(".conf") && text.contains("server") ? path + " server -\n" : "");
+            lines.append(text.contains("EncryptionConfig") ? path + " encrypts -\n" : "");
+            pem.certificates()
+                    .forEach(it -> lines.append(
+                            path + " certificate " + CertificateText.of(it).replaceAll("-----.*-----|\\s", "") + "\n"));
+            pem.publicKeys().forEach(key -> lines.append(path + " public " + key + "\n"));
+            pem.key().ifPresent(key -> lines.append(path + " key " + key + "\n"));
+        }
+        return lines.toString();
     }
 
     /** kha's script {@code request PATH KIND SUBJECT USES NAMES}. */
