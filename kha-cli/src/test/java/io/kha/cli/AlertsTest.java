@@ -61,7 +61,7 @@ class AlertsTest {
                     cluster,
                     now,
                     it -> it.member("ip-10-0-0-11").snapshot = Optional.of(now.minus(Duration.ofDays(2))));
-            fires(Metrics.of(unsaved), now, "KhaSnapshotsOld");
+            fires(Metrics.of(unsaved), now, "KhaSnapshotsOld", "KhaStateUnknown");
             var stamp = "kha_status_timestamp_seconds{cluster='%s'}";
             fires(
                     List.of(

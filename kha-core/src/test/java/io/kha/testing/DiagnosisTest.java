@@ -12,6 +12,7 @@ import io.kha.Cni;
 import io.kha.Definition;
 import io.kha.Diagnosis;
 import io.kha.Endpoint;
+import io.kha.Health;
 import io.kha.HttpProxy;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -86,7 +87,11 @@ class DiagnosisTest {
                 .hosts()
                 .forEach(host -> assertEquals(4, lab.fleet.executions().get(host.name())));
         assertEquals(List.of(), diagnosis.missing());
-        assertTrue(diagnosis.report().healthy());
+        assertEquals(List.of(), diagnosis.report().findings());
+        assertEquals(
+                Health.State.UNKNOWN,
+                diagnosis.report().health().orElseThrow().state(),
+                "there is no client for the API");
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(diagnosis.file())));
         var archive = Archives.read(diagnosis.file());
         assertEquals(lab.cluster, Definition.parse(archive.get("definition.yaml")));

@@ -120,7 +120,12 @@ class BrokenClusterTest extends OnTheLab {
         return f -> f.isError() && f.check().equals(check) && f.what().contains(what);
     }
 
+    /** An error of its own, or a symptom among the details of its cause. */
     private static Predicate<Diagnostic> error(String check, String host, String what) {
-        return in(check, what).and(f -> f.host().equals(host));
+        return in(check, what)
+                .and(f -> f.host().equals(host))
+                .or(f -> f.isError()
+                        && f.details().stream()
+                                .anyMatch(it -> it.contains(check + " (" + host + ": ") && it.contains(what)));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Health;
 import io.kha.Report;
 import java.io.IOException;
@@ -109,7 +110,17 @@ abstract class InStages extends OnTheLab {
         assertEquals("", unexpected.toString());
     }
 
-    /** Waits until verify finds no error, and prints its report. */
+    /** An etcd of two members is degraded although nothing has failed. */
+    static boolean isWell(Cluster defined, Report report) {
+        var health = report.health().orElseThrow();
+        return defined.etcdMembers().size() == 2
+                ? health.state() == Health.State.DEGRADED
+                        && !health.differs()
+                        && report.findings().stream().noneMatch(Diagnostic::isError)
+                : report.healthy();
+    }
+
+    /** Waits until the cluster is as healthy as its layout allows, and prints its report. */
     Health healthy(Cluster defined) {
         var last = new AtomicReference<Report>();
         eventually("verify finds no error", Duration.ofMinutes(2), () -> {
@@ -118,7 +129,7 @@ abstract class InStages extends OnTheLab {
                 pause(Duration.ofSeconds(4));
             }
             last.set(kha.verify(defined));
-            return last.get().healthy() ? "" : last.get().toString();
+            return isWell(defined, last.get()) ? "" : last.get().toString();
         });
         System.out.println(last.get());
         return last.get().health().orElseThrow();

@@ -110,7 +110,7 @@ class LoginsTest extends OnTheLab {
             var report = kha.verify(wanted);
             var own = report.findings().stream()
                     .anyMatch(finding -> finding.check().startsWith("settings/"));
-            return report.healthy() && !own ? "" : report.toString();
+            return InStages.isWell(wanted, report) && !own ? "" : report.toString();
         });
         var again = kha.plan(wanted);
         assertTrue(again.isUpToDate(), again::diff);

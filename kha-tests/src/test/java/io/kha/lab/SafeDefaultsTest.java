@@ -129,7 +129,7 @@ class SafeDefaultsTest extends OnTheLab {
         requests("failed");
         secretIsEncrypted();
         isBack(user);
-        assertFalse(user.types("kha status").contains("Defaults:"), "the cluster lacks no default any more");
+        assertFalse(user.types("kha status || true").contains("Defaults:"), "the cluster lacks no default any more");
 
         define(user, edited.replace("enforcePolicies: true", "enforcePolicies: false"));
         user.types("kha apply");

@@ -214,7 +214,11 @@ class StoredJsonTest {
     @Test
     void whatEarlierReleasesWrote() {
         var status = ClusterStatus.read(EARLIER);
-        assertTrue(status.toString().startsWith("prod: 1 of 1 hosts reachable, 1 of 1 nodes Ready"), status::toString);
+        assertTrue(
+                status.toString()
+                        .startsWith(
+                                "state UNKNOWN: the version of kha that stored this did not record it\nprod: 1 of 1 hosts reachable, 1 of 1 nodes Ready"),
+                status::toString);
         assertEquals(List.of("m1"), status.leader(Leader.ETCD).hosts());
         assertEquals(Health.State.UNKNOWN, status.health().state());
         assertEquals("CN=ca", status.certificates().getFirst().subject());

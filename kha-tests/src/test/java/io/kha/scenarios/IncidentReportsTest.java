@@ -8,6 +8,7 @@ import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
+import io.kha.Health;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.testing.SimulatedFleet;
@@ -53,7 +54,8 @@ class IncidentReportsTest {
         assertEquals(List.of(), kha.verify(alone).findings());
 
         fleet.boot(fleet.host("h2"));
-        var one = kha.verify(alone).orThrow();
+        var one = kha.verify(alone);
+        assertEquals(Health.State.DIFFERS, one.health().orElseThrow().state(), one::toString);
         assertEquals("h2", first(one.diagnostics(), ErrorCode.ETCD_PROBLEM).where());
 
         fleet.boot(fleet.host("h3"));
@@ -111,16 +113,14 @@ class IncidentReportsTest {
     }
 
     @Test
-    void aBrokenFileComesBeforeItsConsequences() {
+    void aBrokenFileIsOneProblemWithItsConsequences() {
         var toml = "/etc/containerd/config.toml";
         fleet.host("h4").write("/sys/fs/cgroup/kubepods.slice/cgroup.procs", "");
         fleet.host("h4").write(toml, "version = 3\nSystemdCgroup = false\n");
         var all = kha.verify(CLUSTER).diagnostics();
         assertTrue(all.get(0).headline().startsWith(toml), all::toString);
-        assertEquals(
-                List.of("[command run [h4] {command=journalctl -eu kubelet}, manual manual [h4]]"),
-                actions(all.get(1)));
-        all.stream().skip(2).forEach(it -> assertTrue(actions(it).getFirst().startsWith("[command run"), it::toString));
+        assertEquals(1, all.size(), all::toString);
+        assertTrue(all.getFirst().details().toString().contains("(h4: kubelet"), all::toString);
     }
 
     @Test

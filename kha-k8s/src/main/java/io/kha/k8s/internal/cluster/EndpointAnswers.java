@@ -7,6 +7,7 @@ import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.Fleet;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.step.Seen;
+import io.kha.transport.ApiAnswer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,7 +35,7 @@ final class EndpointAnswers extends ApiCheck {
         var answer = api.api(endpoint(cluster));
         if (!answer.found()) {
             findings.error(
-                    Kind.NEEDS_QUORUM,
+                    isRefusal(answer) ? Kind.UNREAD : Kind.NEEDS_QUORUM,
                     "",
                     "the API does not answer at its endpoint "
                             + cluster.endpoint().hostPort() + ": " + words(answer.status(), answer.body()),
@@ -45,7 +46,14 @@ final class EndpointAnswers extends ApiCheck {
         }
         for (var master : cluster.masters()) {
             var own = api.api(own(master, cluster));
-            if (!own.found()) {
+            if (isRefusal(own)) {
+                findings.error(
+                        Kind.UNREAD,
+                        master.name(),
+                        "the apiserver refuses kha's credentials, so its readiness is unknown: the answer is "
+                                + own.status(),
+                        "check the client CA and the authorization settings of kube-apiserver-" + master.name());
+            } else if (!own.found()) {
                 findings.error(
                         Kind.NEEDS_QUORUM,
                         master.name(),
@@ -53,6 +61,11 @@ final class EndpointAnswers extends ApiCheck {
                         "check the pod kube-apiserver-" + master.name() + " and etcd");
             }
         }
+    }
+
+    /** A server that refuses kha's credentials may well serve others. */
+    static boolean isRefusal(ApiAnswer answer) {
+        return answer.status() == 401 || answer.status() == 403;
     }
 
     static String endpoint(Cluster cluster) {

@@ -46,7 +46,10 @@ final class KubeletsReached extends ApiCheck {
                                 + PodsReached.words(answer),
                         answer.body().contains("x509:")
                                 ? untrusted(fleet.cluster())
-                                : ServedPorts.toReachKubelet(question.getKey(), fleet.cluster()));
+                                : EndpointAnswers.isRefusal(answer)
+                                        ? Remedies.manual(
+                                                "the port is open, but the request is refused: check the apiserver's client certificate for kubelets, and its role binding")
+                                        : ServedPorts.toReachKubelet(question.getKey(), fleet.cluster()));
             }
             if (answer.status() == 0) {
                 return; // after a timeout, the other kubelets were not asked
