@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Cluster;
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.Templates;
 import io.kha.internal.util.Lists;
@@ -13,6 +14,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -97,6 +99,29 @@ public final class Neighbours {
 
     private static String name(JsonNode pod) {
         return asText(pod.at("/metadata/name"));
+    }
+
+    /** The warning for an endpoint that only stands for the single master. */
+    public static Optional<Diagnostic> masterAsEndpoint(FoundCluster found, Cluster cluster, List<NodeFiles> nodes) {
+        var master = cluster.masters().getFirst();
+        var address = cluster.endpoint().address();
+        var resolved = nodes.stream()
+                .flatMap(
+                        node -> new HostSettings(node.seen()).names(cluster).getOrDefault(address, List.of()).stream());
+        var isOwn = address.equals(master.address())
+                || (address + ".").startsWith(master.name() + ".")
+                || resolved.anyMatch(master.address()::equals);
+        return isOwn
+                        && cluster.masters().size() == 1
+                        && !asText(found.settings().path("controlPlaneEndpoint"))
+                                .isEmpty()
+                ? Optional.of(Diagnostic.warning(
+                                "endpoint",
+                                "the endpoint " + cluster.endpoint().hostPort()
+                                        + " is the only master's own address, so all nodes depend on that master",
+                                "for high availability, add two masters, and replace the definition's endpoint with a VIP, node proxies or your own load balancer. One apply does the rest")
+                        .withCode(ErrorCode.INVALID_DEFINITION))
+                : Optional.empty();
     }
 
     /** What an adoption says of them. */

@@ -12,6 +12,7 @@ import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
 import io.kha.transport.Reply;
+import io.kha.transport.RunState;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** The logs of one host during one operation. Has a connection of its own, because the run's is busy with the operation. */
 final class HostLogs implements AutoCloseable {
     static final List<String> STOP = List.of("sh", "-c", Templates.text("stop-run"), "stop-run");
+    private static final String WAITING = "waiting: ";
     private static final List<String> GET =
             List.of("kubectl", "--kubeconfig", Survey.ADMIN.path(), "--request-timeout", "15s", "get", "--raw");
 
@@ -80,17 +82,27 @@ final class HostLogs implements AutoCloseable {
     /** Asks the API from this master. Returns an empty text if there is no answer, because the operation goes on without it. */
     String get(String path) {
         var read = new Read.Command(Lists.with(GET, path), Duration.ofSeconds(20));
+        return answer(read) instanceof CommandAnswer answer && answer.ok() ? answer.out() : "";
+    }
+
+    /** What a detached script waits for, if the last line of its output says so. */
+    String awaitedBy(String run) {
+        var tail = answer(new Read.Run(run)) instanceof RunState state
+                ? state.tail().strip()
+                : "";
+        var last = tail.substring(tail.lastIndexOf('\n') + 1);
+        return last.startsWith(WAITING) ? last.substring(WAITING.length()) : "";
+    }
+
+    private @Nullable Object answer(Read<?> read) {
         try {
-            return execute(Batch.reading(List.of(read))).answers().get(read) instanceof CommandAnswer answer
-                            && answer.ok()
-                    ? answer.out()
-                    : "";
+            return execute(Batch.reading(List.of(read))).answers().get(read);
         } catch (TransportException _) {
             close();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        return "";
+        return null;
     }
 
     /** The unit of a detached command. */

@@ -122,6 +122,11 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
             if (op() instanceof Op.Await && !going.getAsBoolean()) {
                 return "the run has failed";
             }
+            if (op() instanceof Op.Exec exec
+                    && exec.run() != null
+                    && CommandNote.of(exec, AwaitedRelease.class).isEmpty()) {
+                sees(logs(host).awaitedBy(exec.run()));
+            }
             var lasting = new StringBuilder();
             for (var place : places().entrySet()) {
                 lasting.append(logs(place.getKey()).failingForGood(place.getValue()));

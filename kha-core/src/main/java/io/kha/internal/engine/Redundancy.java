@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,9 +93,10 @@ final class Redundancy {
             groups.add(new Group("master as its endpoint", 1, 1, 0, 1));
         }
         var ofProxy = told(HealthPart.PROXY_ENDPOINT).keySet();
-        if (usesEndpoint() && cluster.masters().stream().anyMatch(master -> ofProxy.contains(master.address()))) {
-            groups.add(new Group("master as kube-proxy's endpoint", 1, 1, 0, 1));
+        if (usesEndpoint()) {
+            groups.addAll(pinned());
         }
+        independentApiservers().ifPresent(groups::add);
         groups.sort(Comparator.comparingInt(Group::leastSpare));
         int least = Math.max(0, groups.getFirst().leastSpare());
         boolean uncounted = (!usesEndpoint() || !ofProxy.isEmpty()) && least > 0;
@@ -134,6 +136,47 @@ final class Redundancy {
                         .anyMatch(it -> told(it).containsValue(true));
     }
 
+    /** For each essential workload that has masters' addresses in place of the endpoint, those masters. */
+    private List<Group> pinned() {
+        var groups = new ArrayList<Group>();
+        instances.forEach((component, masters) -> {
+            if (component.startsWith(HealthPart.MASTERS_OF)) {
+                var name = Shown.visible(component.substring(HealthPart.MASTERS_OF.length()));
+                var states = masters.keySet().stream().map(this::apiserver).toList();
+                var noun = states.equals(List.of(Optional.of(true))) ? "master as " + name + "'s" : name;
+                groups.add(Group.of(noun + " endpoint", states, 1));
+            }
+        });
+        return groups;
+    }
+
+    /** Fewer hosts than there are apiservers may stop them all, if those share the etcd members that they name. */
+    private Optional<Group> independentApiservers() {
+        var members = voters();
+        var used = new HashMap<String, Set<String>>();
+        for (var master : cluster.masters()) {
+            if (!unjoined.contains(master.name()) && apiserver(master.name()).orElse(true)) {
+                var named =
+                        new HashSet<>(told(HealthPart.ETCD_OF + master.name()).keySet());
+                if (named.stream().anyMatch(members::containsKey)) {
+                    named.removeIf(
+                            it -> !members.getOrDefault(it, Optional.of(false)).orElse(true));
+                }
+                used.put(master.name(), named.isEmpty() ? Set.of(master.name()) : named);
+            }
+        }
+        var cut = List.copyOf(EtcdUse.smallestCut(used));
+        var noun =
+                cut.size() == 1 ? "etcd member that the apiservers use, on " + cut.getFirst() : "independent apiserver";
+        return Optional.of(new Group(noun, cut.size(), cut.size(), 0, 1)).filter(_ -> cut.size() < used.size());
+    }
+
+    private Optional<Boolean> apiserver(String master) {
+        return isGone(master)
+                ? Optional.of(false)
+                : Optional.ofNullable(told(HealthPart.APISERVER).get(master));
+    }
+
     /** The hosts that hold somebody else's endpoint, and the apiservers that it leads to. */
     private List<Group> providers() {
         var holders = told(HealthPart.PROVIDER).entrySet().stream()
@@ -145,9 +188,7 @@ final class Redundancy {
                 .map(Host::name)
                 .filter(name ->
                         !unjoined.contains(name) && !told(HealthPart.UNLISTED).containsKey(name))
-                .map(name -> isGone(name)
-                        ? Optional.of(false)
-                        : Optional.ofNullable(told(HealthPart.APISERVER).get(name)))
+                .map(this::apiserver)
                 .toList();
         return List.of(
                 Group.of(
@@ -221,14 +262,22 @@ final class Redundancy {
         return instances.getOrDefault(component, Map.of());
     }
 
-    private Group etcd() {
-        var voters = new ArrayList<Optional<Boolean>>();
+    /** Whether each voter works, by its name, or its URL in an existing etcd. */
+    private Map<String, Optional<Boolean>> voters() {
+        var voters = new HashMap<String, Optional<Boolean>>();
         for (var member : Verdict.voters(status)) {
-            voters.add(member.healthy().isEmpty() && isGone(member.name()) ? Optional.of(false) : member.healthy());
+            voters.put(
+                    member.name(),
+                    member.healthy().isEmpty() && isGone(member.name()) ? Optional.of(false) : member.healthy());
         }
         for (var url : cluster.etcd().existing().map(it -> it.endpoints()).orElse(List.of())) {
-            voters.add(Optional.ofNullable(told(Leader.ETCD).get(url)));
+            voters.put(url, Optional.ofNullable(told(Leader.ETCD).get(url)));
         }
+        return voters;
+    }
+
+    private Group etcd() {
+        var voters = List.copyOf(voters().values());
         return Group.of("etcd member", voters, voters.size() / 2 + 1);
     }
 

@@ -18,6 +18,7 @@ import io.kha.internal.adoption.FoundOwn;
 import io.kha.internal.adoption.FoundPools;
 import io.kha.internal.adoption.HostSettings;
 import io.kha.internal.adoption.Losses;
+import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.adoption.Obstacles;
 import io.kha.internal.engine.Engine;
@@ -163,6 +164,7 @@ public record AdoptionRun(Engine engine, Cluster entry, Set<String> referenced) 
             cluster = withFiles(cluster, first.seen(master()), nodes, losses::add);
         }
         losses.addAll(Losses.of(found, cluster, nodes, Set.of()));
+        Neighbours.masterAsEndpoint(found, cluster, nodes).ifPresent(losses::add);
         losses.addAll(0, Diagnostics.all(ErrorCode.INVALID_DEFINITION, cluster.warnings()));
         return new EditsImport.Result(cluster, losses);
     }

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.binaries.UnitHealth;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.certificates.StaleProcesses;
+import io.kha.internal.recipe.drift.UsedMembers;
 import io.kha.internal.recipe.endpoint.VipCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Providers;
@@ -39,6 +40,7 @@ final class MasterUnitsPart implements HealthPart {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(List.of(Roles.KUBELET, readiness(scope.host(), scope.cluster())));
         reads.addAll(StaleProcesses.reads(scope));
+        reads.addAll(UsedMembers.reads(scope));
         reads.addAll(Providers.reads(scope.cluster()));
         units(scope.host(), scope.cluster()).values().forEach(unit -> reads.add(unit.read()));
         if (scope.cluster().endpoint().vip().isPresent()) {
@@ -67,6 +69,7 @@ final class MasterUnitsPart implements HealthPart {
     public void add(Seen seen, Fleet fleet, StatusValues status) {
         var cluster = fleet.cluster();
         var name = seen.host().name();
+        UsedMembers.of(seen, fleet).forEach(member -> status.instance(ETCD_OF + name, member, true));
         for (var program : StaleProcesses.of(seen).rejected()) {
             status.instance(HealthPart.rejected(program.substring("kube-".length())), name, false);
         }

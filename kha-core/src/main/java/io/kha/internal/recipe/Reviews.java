@@ -69,6 +69,7 @@ public final class Reviews {
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, RemovedHosts::besideSilentHosts),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, ProvidersReview::refusals),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, BoundApiservers::problems),
+            new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, RetiredAddresses::problems),
             new Review(Topic.LEFTOVERS, ProvidersReview::warnings),
             new Review(Topic.LEFTOVERS, RemovedHosts::problems),
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),

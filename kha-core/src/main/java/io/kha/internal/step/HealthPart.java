@@ -16,6 +16,12 @@ public interface HealthPart extends StatusPart {
     /** Has the address at which kube-proxy finds the API, if it is not the definition's endpoint. */
     String PROXY_ENDPOINT = "endpoint of kube-proxy";
 
+    /** With a master's name, has an instance for each etcd member that its apiserver names. */
+    String ETCD_OF = "etcd of ";
+
+    /** With the name of an essential workload, has an instance for each master whose address it depends on. */
+    String MASTERS_OF = "masters of ";
+
     /** Has an instance for each adopted node that keeps its kubelet. */
     String KEPT_KUBELET = "kept kubelet";
 

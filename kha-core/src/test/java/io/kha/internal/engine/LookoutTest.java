@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Diagnostic;
+import io.kha.Event;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
@@ -33,6 +34,7 @@ import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
 import io.kha.transport.Reply;
+import io.kha.transport.RunState;
 import io.kha.transport.Transport;
 import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
@@ -42,6 +44,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A host on which no wait and no command succeeds, and whose logs may say why. */
@@ -54,6 +57,7 @@ class LookoutTest implements Transport {
     private final List<String> stopped = new ArrayList<>();
     private Map<String, String> logs = Map.of();
     private Duration waited = Duration.ZERO;
+    private final List<Event> events = new ArrayList<>();
     private int open;
 
     private static Map<String, String> ends(String program, String words) {
@@ -76,10 +80,24 @@ class LookoutTest implements Transport {
         var step = Bench.step(id, List.of(), (_, _) -> Decision.change("to do", List.of(ops)));
         try (var kha =
                 Kha.over(this, o -> o.executor(Runnable::run).recipe(Recipe.of(List.of(Bench.on("m1", step)))))) {
-            return ((Outcome.Failed) kha.apply(kha.plan(cluster).acceptingAllLosses(cluster.name()))).failure();
+            return ((Outcome.Failed) kha.apply(kha.plan(cluster).acceptingAllLosses(cluster.name()), events::add))
+                    .failure();
         } finally {
             assertEquals(0, open, "connections are closed");
         }
+    }
+
+    @Test
+    void aScriptSaysWhatItWaitsFor() {
+        failure(new Op.Exec(List.of("kubeadm"), null, "upgrade", Duration.ofMinutes(1), Map.of()));
+        assertEquals(
+                List.of("a quorum without m3"),
+                events.stream()
+                        .flatMap(it -> it instanceof Event.Waiting waiting
+                                ? Stream.of(waiting.seen())
+                                : Stream.<String>empty())
+                        .distinct()
+                        .toList());
     }
 
     @Test
@@ -289,6 +307,10 @@ class LookoutTest implements Transport {
 
         @Override
         public Reply execute(Batch batch, Watch watch) throws InterruptedException {
+            if (batch.reads().equals(List.of(new Read.Run("upgrade")))) {
+                var state = new RunState(RunState.Status.RUNNING, "", -1, "Preparing\nwaiting: a quorum without m3\n");
+                return new Reply(List.of(), Map.of(batch.reads().getFirst(), state));
+            }
             if (batch.ops().isEmpty()) {
                 return batch.reads().size() == 1
                                 && batch.reads().getFirst() instanceof Read.Command read

@@ -1,6 +1,7 @@
 # For scripts that end a member of etcd. With other members, they are given $own_member, its client URL, and etcd_ctl and etcd_health.
 
 # await_quorum [SECONDS]: waits while etcd would lose its quorum without this host's member. Call it just before the member ends.
+# kha shows a last line of output that begins with "waiting: " in its progress.
 await_quorum() {
   local end=$((SECONDS + ${1:-180})) failures=0 lacking told=''
   [ -n "${own_member:-}" ] || return 0
@@ -12,6 +13,7 @@ await_quorum() {
     told=$lacking
     sleep 1
   done
+  [ -z "$told" ] || echo 'etcd has enough members for a restart'
 }
 
 # quorum_lacks: succeeds if the other voters are a quorum. Otherwise it prints those that do not serve.

@@ -129,6 +129,7 @@ public final class ApiRecipe implements StatusParts {
                 new ControlPlanePods(),
                 new Leaders(),
                 new KubeProxyHealthy(),
+                new PinnedAddons(),
                 new FlannelHealthy(),
                 new FlannelSubnets(),
                 new PoliciesHold(),

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Leader;
+import io.kha.internal.objects.AddressUser;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.HealthPart;
@@ -13,11 +14,13 @@ import io.kha.transport.ApiAnswer;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads whether the endpoint answers, which one kube-proxy uses, and on which masters the apiserver and the controllers' pods are ready. */
+/** Reads whether the endpoint answers, which addresses essential workloads use, and on which masters the apiserver and the controllers' pods are ready. */
 final class ControlPlanePart extends ApiPart implements HealthPart {
     @Override
     List<String> paths(Cluster cluster) {
-        var servers = new EndpointAnswers().paths(cluster);
+        var servers = Lists.concat(
+                new EndpointAnswers().paths(cluster),
+                cluster.masters().size() > 1 ? AddressUser.PATHS : List.<String>of());
         return cluster.binaries().isPresent() ? servers : Lists.with(servers, Pods.PATH, KubeProxyEndpoint.CONFIG_MAP);
     }
 
@@ -46,6 +49,11 @@ final class ControlPlanePart extends ApiPart implements HealthPart {
                     .filter(server -> !server.equals(KubeProxyEndpoint.server(cluster)))
                     .forEach(server ->
                             status.instance(PROXY_ENDPOINT, server.replaceAll("^https://\\[?|]?:\\d+/?$", ""), true));
+        }
+        for (var user : cluster.masters().size() > 1 ? AddressUser.essential(api) : List.<AddressUser>of()) {
+            user.masters(cluster.masters(), cluster.endpoint().address())
+                    .orElse(List.of())
+                    .forEach(master -> status.instance(MASTERS_OF + user.name(), master.name(), true));
         }
     }
 

@@ -8,6 +8,7 @@ import io.kha.DualStack;
 import io.kha.Hosts;
 import io.kha.Wording;
 import io.kha.internal.nodes.HostPortRules;
+import io.kha.internal.objects.AddressUser;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.util.JsonTrees;
@@ -570,6 +571,9 @@ class ChecksTest {
                                 master("m1"), master("m2"), master("m3"), ApiDocs.node("w1", "True", "", "v1.36.2")))
                 .there(Pods.PATH, ApiDocs.pods())
                 .there(PortsLeftFree.PODS, ApiDocs.pods())
+                .there(AddressUser.PATHS.get(0), ApiDocs.list())
+                .there(AddressUser.PATHS.get(1), ApiDocs.list())
+                .there(AddressUser.PATHS.get(2), ApiDocs.list())
                 .there(AggregatedApis.PATH, ApiDocs.list())
                 .there(DnsChanges.CONFIG, "{}")
                 .there(Warnings.path(Pods.PATH), ApiDocs.list())
