@@ -253,6 +253,25 @@ class RenewalAloneTest extends WithSeededHosts {
     }
 
     @ParameterizedTest
+    @CsvSource({"350", "400"})
+    void aMasterWithAFullDiskHoldsUpNoOther(int days) {
+        running("init");
+        fleet.advance(Duration.ofDays(days));
+        fleet.host("m1").fillDisk();
+
+        var plan = Plan.read(cluster, kha.planRenewal(cluster).toJson());
+        var outcome = kha.apply(confirmed(plan));
+
+        assertInstanceOf(Outcome.Postponed.class, outcome, outcome::toString);
+        assertTrue(outcome.toString().contains("m1 are not renewed, because its disk is full"), outcome::toString);
+        assertEquals(List.of("m1"), due());
+        assertTrue(kha.status(cluster).apiVersion().isPresent());
+        fleet.host("m1").freeDisk();
+        renew(cluster);
+        assertEquals(List.of(), due());
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "init, cannot be renamed",
         "init, bindPort",

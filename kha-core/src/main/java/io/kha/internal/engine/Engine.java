@@ -249,7 +249,7 @@ public final class Engine implements AutoCloseable {
         begins.accept(plan);
         connections.tasks().begin();
         connections.use(new Handover(plan));
-        var facts = UnfitWorkers.asIn(plan, facts(plan.cluster(), job.leftAlone(plan.cluster())));
+        var facts = UnfitWorkers.forRun(plan, facts(plan.cluster(), job.leftAlone(plan.cluster())));
         var survey = survey(plan.cluster(), facts, job);
         var origin = new Job.Origin(given, author);
         var recorder = new Recorder(

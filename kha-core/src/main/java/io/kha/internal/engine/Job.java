@@ -51,6 +51,11 @@ public interface Job {
     /** The hosts that are out for repair and that the job does not touch. */
     List<Host> leftAlone(Cluster cluster);
 
+    /** The hosts that answer, but on which these steps would fail and hold up the others. Each is left out, and has the warning that postpones its work. */
+    default Map<Host, Diagnostic> goneAround(List<PlannedStep> steps, Fleet fleet) {
+        return Map.of();
+    }
+
     /**
      * The refusals and warnings that come from a plan as a whole.
      *

@@ -100,7 +100,8 @@ final class Planner {
                 survey.read(missing());
                 pass();
             }
-        } while (revise() || unfit.leaveOut(problems));
+        } while (revise() || unfit.leaveOut(problems) || unfit.goAround(steps, view(null)));
+        problems.addAll(unfit.postponed());
         asking.forEach((node, u) -> problems.add(Diagnostic.error(
                 where(node),
                 "the Java code of this step still asks for more data from the cluster after " + ROUNDS

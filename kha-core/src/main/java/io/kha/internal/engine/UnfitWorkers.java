@@ -4,9 +4,11 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Plan;
+import io.kha.PlannedStep;
 import io.kha.internal.document.PlanInternals;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Trait;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Leaves out workers that the caller has named, if they answer but are the reason why a plan is refused. A master or a member of etcd that
- * answers is never left out: it goes on serving, with settings, versions and keys that the others would have left behind.
+ * answers goes on serving, with settings, versions and keys that the others would have left behind. So only the job itself can leave it out.
  */
 final class UnfitWorkers {
     private static final int NAMED = 5;
@@ -40,6 +42,8 @@ final class UnfitWorkers {
     /** The errors that must not be avoided by leaving out workers. */
     private final Set<Diagnostic> ofAllWorkers = new HashSet<>();
 
+    private final Map<Host, Diagnostic> goneAround = new LinkedHashMap<>();
+
     UnfitWorkers(Cluster cluster, Facts facts, Job job) {
         cluster.hosts().forEach(host -> byName.put(host.name(), host));
         this.onlyWorkers = new HashSet<>(cluster.workers());
@@ -56,21 +60,32 @@ final class UnfitWorkers {
         return plan.problems().stream().filter(it -> names.contains(it.where())).toList();
     }
 
-    /** The names of the workers that answer and are left out. */
+    /** The names of the hosts that answer and are left out. */
     List<String> leftOut() {
-        return cluster.workers().stream()
-                .filter(worker ->
-                        facts.leftOut(worker) != null && !cluster.outForRepair().contains(worker))
+        return Stream.concat(cluster.workers().stream(), goneAround.keySet().stream())
+                .distinct()
+                .filter(host ->
+                        facts.leftOut(host) != null && !cluster.outForRepair().contains(host))
                 .map(Host::name)
                 .toList();
     }
 
-    /** Facts in which the workers that a plan has left out stay out, even if they are fit by now. */
+    /** Facts in which the workers that a plan has left out stay out, even if they are fit by now. The job decides anew which hosts it goes around. */
     static Facts asIn(Plan plan, Facts facts) {
-        in(plan).forEach(warning -> plan.cluster().workers().stream()
-                .filter(worker -> worker.name().equals(warning.where()))
-                .forEach(worker -> facts.leaveOut(worker, warning)));
+        in(plan).stream()
+                .filter(it -> it.isError() || plan.absent().contains(it.where()))
+                .forEach(warning -> plan.cluster().workers().stream()
+                        .filter(worker -> worker.name().equals(warning.where()))
+                        .forEach(worker -> facts.leaveOut(worker, warning)));
         return facts;
+    }
+
+    /** The same for the run of a plan, which also stays off the hosts that the job goes around. */
+    static Facts forRun(Plan plan, Facts facts) {
+        in(plan).stream()
+                .filter(it -> PlanInternals.origin(plan).leftOut().contains(it.where()))
+                .forEach(warning -> facts.leaveOut(plan.cluster().host(warning.where()), warning));
+        return asIn(plan, facts);
     }
 
     /** Notes a host that an error is about. */
@@ -107,6 +122,23 @@ final class UnfitWorkers {
                                         ""),
                                 cluster.wording())));
         return !unfit.isEmpty();
+    }
+
+    /** Leaves out the hosts that the job goes around; false if there are none. */
+    boolean goAround(List<PlannedStep> steps, Fleet fleet) {
+        var hosts = job.goneAround(steps, fleet);
+        hosts.keySet()
+                .forEach(host -> facts.leaveOut(
+                        host,
+                        Diagnostic.warning(
+                                host.name(), "the host answers, but is left out", "see the postponed work")));
+        goneAround.putAll(hosts);
+        return !hosts.isEmpty();
+    }
+
+    /** The work that is due on the hosts that the job goes around. */
+    List<Diagnostic> postponed() {
+        return List.copyOf(goneAround.values());
     }
 
     /** Adds to errors how to go on without the workers, if that removes all errors; and why a named master is not left out. */

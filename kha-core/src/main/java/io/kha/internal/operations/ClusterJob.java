@@ -27,6 +27,7 @@ import io.kha.internal.recipe.drift.LostEdits;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.ResetRecipe;
+import io.kha.internal.recipe.renewal.FullDisks;
 import io.kha.internal.recipe.renewal.MissedRenewal;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.restore.Restore;
@@ -50,6 +51,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -173,6 +175,11 @@ public record ClusterJob(
     @Override
     public Optional<Remedies> keptOff(Host host, Fleet fleet) {
         return Restore.by(recipe).flatMap(restore -> restore.keptOff(host, fleet));
+    }
+
+    @Override
+    public Map<Host, Diagnostic> goneAround(List<PlannedStep> steps, Fleet fleet) {
+        return name.getFirst().equals(RENEW) ? FullDisks.of(steps, fleet) : Map.of();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.state.NodeIdentity;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
@@ -37,7 +38,6 @@ import java.util.stream.Stream;
 
 /** Notes in a node's marker file the settings that a running cluster cannot change, and refuses others. kubeadm's nodes have an empty marker. */
 public final class SettingsKept extends NamedStep {
-    private static final Pattern NODE_NAME = Pattern.compile("--hostname-override=([\\w.-]+)");
 
     /** Defaults that a marker file does not name, because earlier releases had no choice. */
     private static final List<String> UNNOTED = List.of("serviceProxy=kube-proxy", "cloudProvider=none");
@@ -133,11 +133,7 @@ public final class SettingsKept extends NamedStep {
                 .map(was -> was[0] + " (" + was[1] + " -> " + settings.get(was[0]) + ")")
                 .toList();
         return changed.isEmpty()
-                ? NODE_NAME
-                        .matcher(seen.text(UnitFiles.flagFile(UnitProgram.KUBELET, fleet.cluster())))
-                        .results()
-                        .findFirst()
-                        .flatMap(name -> Roles.renamed(seen.host(), name.group(1), fleet))
+                ? NodeIdentity.refusal(seen.host(), fleet)
                         .or(() -> otherFolders(seen, fleet.cluster()))
                         .orElseGet(Decision::satisfied)
                 : Reported.refused(

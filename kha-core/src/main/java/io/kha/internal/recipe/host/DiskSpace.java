@@ -5,6 +5,7 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.model.ProtectiveValues;
 import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.util.Given;
@@ -18,8 +19,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The free space on a host's disks: those of the system, and those with the folders of images, of the kubelet and of etcd. */
-final class DiskSpace {
-    private static final Read.Command SYSTEM = Read.passing("df", "-Pk", "/etc", "/usr", "/var/lib");
+public final class DiskSpace {
+    public static final Read.Command SYSTEM = Read.passing("df", "-Pk", "/etc", "/usr", "/var/lib");
     private static final Pattern LINE = Pattern.compile(".*?\\s(\\d{1,15})\\s+\\d+\\s+(-?\\d{1,15})\\s+\\S+\\s+(/.*)");
 
     private static final long LEAST_MIB = 256;
@@ -63,6 +64,14 @@ final class DiskSpace {
     static Optional<Decision> ofSystem(Seen seen) {
         return full(seen, disks(seen, SYSTEM, CommandOutput.of(seen, SYSTEM))).stream()
                 .findFirst();
+    }
+
+    /** What is free on a disk of the system that may not take even a few small files. Empty if there is none, or if that is unknown. */
+    public static Optional<String> exhausted(Seen seen) {
+        return Known.orEmpty(() -> disks(seen, SYSTEM, CommandOutput.of(seen, SYSTEM)).stream()
+                .filter(disk -> disk.freeMib() < 1)
+                .map(Disk::free)
+                .findFirst());
     }
 
     /** Refuses a new host whose disks cannot take what the build brings. */

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.OtherNetworks;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.NodeIdentity;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
@@ -48,6 +49,7 @@ public final class HostClaim extends NamedStep {
                 Read.file(Roles.ADMIN.path())));
         reads.addAll(List.of(Read.file(Notes.RESET_BEGUN), Read.file(Notes.RESTORE_WIPING)));
         reads.addAll(Ownership.READS);
+        reads.addAll(NodeIdentity.reads(scope.cluster()));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(Read.file(Notes.ETCD_FORMED));
             reads.addAll(EtcdMember.of(scope).reads());
@@ -74,6 +76,9 @@ public final class HostClaim extends NamedStep {
         var other = mark.isFile() ? otherOfTheName(seen.host(), fleet) : Optional.<Decision.Refused>empty();
         if (other.isPresent()) {
             return other.get();
+        }
+        if (mark.isFile() && !restoring && NodeIdentity.isClone(seen.host(), fleet)) {
+            return NodeIdentity.refusal(seen.host(), fleet).orElseThrow();
         }
         if (Ownership.lacksState(seen)) {
             return Reported.refused(

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Vip;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.AutomaticReboots;
@@ -39,6 +40,8 @@ public final class HostFacts extends NamedStep implements Reviewer {
     private static final Read.Command USER = Read.command("id", "-u");
     public static final Read.Command CLOCK = Read.passing("date", "+%s");
     private static final Read.File IDENTITY = Read.text("/etc/machine-id");
+    private static final Read.Command PRODUCT_UUID = Read.passing("cat", "/sys/class/dmi/id/product_uuid");
+    private static final Read.File CONTAINER = Read.file("/run/systemd/container");
     private static final Read.File CLAIMED = Read.text(Notes.CLUSTER);
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,15}");
 
@@ -55,7 +58,7 @@ public final class HostFacts extends NamedStep implements Reviewer {
                 List.of(Machine.READ, USER, CLOCK, IDENTITY, HostFiles.READ, Roles.KUBELET, CLAIMED));
         reads.addAll(DiskSpace.reads(scope.host(), scope.cluster()));
         if (Where.isNode(scope.cluster(), scope.host())) {
-            reads.add(NodeRequirements.CRASH_KERNEL);
+            reads.addAll(List.of(NodeRequirements.CRASH_KERNEL, PRODUCT_UUID, CONTAINER));
         }
         vip(scope.host(), scope.cluster()).map(HostFacts::link).ifPresent(reads::add);
         if (Release.of(scope.cluster()).needsLinux419()) {
@@ -207,11 +210,39 @@ public final class HostFacts extends NamedStep implements Reviewer {
         }
     }
 
+    /** Warns of new nodes that share a product_uuid with another node. Containers show that of their machine, so they do not count. */
+    private static List<Diagnostic> twins(Fleet fleet) {
+        var byUuid = Lists.grouped(
+                fleet.answering(Where.nodes(fleet.cluster())),
+                node -> Known.orElse(() -> productUuid(fleet.seen(node)), ""));
+        return byUuid.entrySet().stream()
+                .filter(same -> !same.getKey().isEmpty() && same.getValue().size() > 1)
+                .map(Map.Entry::getValue)
+                .flatMap(same -> same.stream()
+                        .filter(node ->
+                                Known.orElse(() -> isNew(fleet.advisory().seen(node)), false))
+                        .limit(1)
+                        .map(node -> Diagnostic.warning(
+                                node.name(),
+                                Lists.few(same.stream().map(Host::name).toList())
+                                        + " have the same product_uuid, but kubeadm requires a unique one, and cloud providers and storage drivers may take them for one machine",
+                                "give each cloned virtual machine its own UUID in the hypervisor")))
+                .toList();
+    }
+
+    private static String productUuid(Seen node) {
+        var said = node.get(PRODUCT_UUID);
+        return said.ok() && !node.get(CONTAINER).exists() ? said.out().strip() : "";
+    }
+
     @Override
     public Review review() {
         return new Review(
                 Topic.FILES_OF_FLAGS,
                 plan -> Lists.concat(
-                        MissingFiles.problems(plan), small(plan.fleet()), AutomaticReboots.warnings(plan.fleet())));
+                        MissingFiles.problems(plan),
+                        small(plan.fleet()),
+                        twins(plan.fleet()),
+                        AutomaticReboots.warnings(plan.fleet())));
     }
 }

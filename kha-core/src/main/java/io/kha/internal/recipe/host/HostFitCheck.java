@@ -19,7 +19,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reports a wrong clock, a full, read-only or stalled disk, a missing file that a flag names, files for another processor, and a node that does not forward packets. */
+/** Reports a master's changed address, a wrong clock, a full, read-only or stalled disk, a missing file that a flag names, files for another processor, and a node that does not forward packets. */
 public final class HostFitCheck extends NamedCheck implements ClassifyingCheck {
     private static final String REFUSED = ", so plans refuse the host";
 
@@ -34,13 +34,14 @@ public final class HostFitCheck extends NamedCheck implements ClassifyingCheck {
                 HostMachine.reads(scope.inventory()),
                 FlagFiles.reads(scope.host(), scope.cluster()),
                 Roles.reads(),
+                MovedHosts.reads(scope.host(), scope.cluster()),
                 KernelSettings.forwarding(scope.cluster()));
     }
 
     @Override
     public List<Finding> classified(Fleet fleet) {
         var hosts = fleet.answering(fleet.cluster().hosts());
-        var found = new ArrayList<Finding>();
+        var found = new ArrayList<>(new MovedHosts(fleet).findings(id()));
         for (var host : hosts) {
             var seen = fleet.seen(host);
             var disks = DiskFault.of(seen, fleet.cluster());

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.identity;
 
 import io.kha.Host;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.state.NodeIdentity;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.Fleet;
 import java.util.stream.Stream;
@@ -11,10 +12,12 @@ public final class Leaving {
 
     private Leaving() {}
 
+    /** Whether the host runs the pods of its own Node. A clone has none. */
     public static boolean runsPods(Host host, Fleet fleet) {
         return Ownership.isOurs(host, fleet)
                 && fleet.seen(host).get(Roles.KUBELET).exists()
-                && fleet.seen(host).unit(Names.KUBELET).isActive();
+                && fleet.seen(host).unit(Names.KUBELET).isActive()
+                && !NodeIdentity.isClone(host, fleet);
     }
 
     /** Leaving hosts that run no pods, and masters that were installed anew. */

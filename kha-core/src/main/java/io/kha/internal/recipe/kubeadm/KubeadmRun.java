@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.binaries.SettingsKept;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.NodeIdentity;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
@@ -74,7 +75,7 @@ public record KubeadmRun(String verb, String mark) {
                 .filter(counts)
                 .toList();
         return KubeadmSettings.nodeName(seen.text(config()))
-                .flatMap(name -> Roles.renamed(seen.host(), name, fleet))
+                .flatMap(name -> NodeIdentity.refusal(seen.host(), name, fleet))
                 .or(() -> changed.isEmpty()
                         ? Optional.empty()
                         : Optional.of(settingsRefusal(seen, fleet, changed, config())));
@@ -129,6 +130,9 @@ public record KubeadmRun(String verb, String mark) {
         var cluster = fleet.cluster();
         if (!Roles.isNode(seen) || marked(seen)) {
             return Optional.empty();
+        }
+        if (NodeIdentity.isClone(seen.host(), fleet)) {
+            return NodeIdentity.refusal(seen.host(), fleet);
         }
         var master = mark.equals(Notes.MASTER);
         var reset = Release.of(cluster).reset();

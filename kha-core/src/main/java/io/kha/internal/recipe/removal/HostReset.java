@@ -29,6 +29,7 @@ import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.runtime.StoppedDocker;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.KeptPrograms;
+import io.kha.internal.recipe.state.NodeIdentity;
 import io.kha.internal.recipe.state.OriginalFiles;
 import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.ResetScope;
@@ -54,6 +55,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Removes the cluster from a host. The host's claim goes last, so an interrupted reset is found again. */
@@ -92,12 +94,19 @@ public record HostReset(StepId stepId, String title)
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var ownership = new Ownership(fleet);
-        var unclear = ownership.mixedMasters().or(() -> ownership.reusedMasters(stepId == StepId.DESTROY_CLUSTER));
-        if (unclear.isPresent()) {
+        boolean all = stepId == StepId.DESTROY_CLUSTER;
+        // What is left of a half-wiped cluster looks like another cluster, so a host that was once judged to be ours
+        // stays so.
+        boolean judged = all
+                && (fleet.advisory().seen(seen.host()).file(Notes.RESET_BEGUN).exists()
+                        || fleet.cachedForRun(HostReset.class, () -> toWipe(fleet))
+                                .contains(seen.host()));
+        var unclear = ownership.mixedMasters().or(() -> judged ? Optional.empty() : ownership.reusedMasters(all));
+        if (unclear.isPresent() && (!all || Ownership.hasName(seen.host(), fleet))) {
             return unclear.get();
         }
         if (!Ownership.hasName(seen.host(), fleet)
-                || (!Ownership.isOurs(seen.host(), fleet) && !ownership.isLeftOver(seen.host()))) {
+                || !(judged || isOurs(seen.host(), fleet) || isApprovedClone(seen.host(), fleet))) {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
@@ -156,6 +165,27 @@ public record HostReset(StepId stepId, String title)
         ops.add(new Op.Remove(Notes.RESET_BEGUN));
         ops.add(OriginalFiles.withClaim(seen, fleet));
         return Decision.change("the host belongs to " + cluster.name(), ops);
+    }
+
+    /** An apply that only wipes a clone does not read the masters, and without them a master's clone looks like another cluster's master. */
+    private boolean isApprovedClone(Host host, Fleet fleet) {
+        return fleet.isApplying()
+                && !fleet.leavesOut(id(), host)
+                && new Ownership(fleet).masters().isEmpty()
+                && NodeIdentity.isClone(host, fleet);
+    }
+
+    private static boolean isOurs(Host host, Fleet fleet) {
+        return Ownership.isOurs(host, fleet) || new Ownership(fleet).isLeftOver(host);
+    }
+
+    /** The hosts of the cluster, as they are before the run's first change. */
+    private static Set<Host> toWipe(Fleet fleet) {
+        return new Ownership(fleet).reusedMasters(true).isPresent()
+                ? Set.of()
+                : Where.withLeaving(fleet.cluster()).stream()
+                        .filter(host -> Known.orElse(() -> isOurs(host, fleet), false))
+                        .collect(Collectors.toSet());
     }
 
     @Override

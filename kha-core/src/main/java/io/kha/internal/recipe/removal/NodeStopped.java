@@ -15,6 +15,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.NodeIdentity;
 import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.upgrade.DrainingStep;
@@ -31,6 +32,7 @@ import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
@@ -64,6 +66,7 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
                         new Read.Unit(Names.KUBELET)),
                 Balancer.onEveryNode(scope.cluster()) ? List.of(Read.text(NginxConfig.ALL)) : List.of(),
                 Providers.reads(scope.cluster()),
+                NodeIdentity.reads(scope.cluster()),
                 KubeletExpired.READS);
     }
 
@@ -75,6 +78,7 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
             return Decision.satisfied();
         }
         if (!cluster.leaving().contains(host)
+                && !NodeIdentity.isClone(host, fleet)
                 && (cluster.etcdMembers().contains(host)
                         || seen.file(Notes.ETCD_FORMED).exists())) {
             return ErrorCodes.refused(
@@ -89,6 +93,10 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         }
         if (stepId == StepId.RESET_DRAINED && !fleet.answers(Fleet.API)) {
             return Decision.satisfied(); // nothing can be drained, and the reset stops the kubelet itself
+        }
+        var renamed = NodeIdentity.refusal(host, fleet).filter(_ -> evicts(host, fleet));
+        if (renamed.isPresent()) {
+            return renamed.get(); // its pods and its Node would stay
         }
         var leave = evicts(host, fleet) ? StackedEtcd.leave(host, fleet) : List.<Op>of();
         var ops = new ArrayList<Op>(Lists.concat(leave, NeededOps.off(seen, Names.KUBELET)));
@@ -107,22 +115,31 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         return DrainGates.decision("the kubelet is on", ops);
     }
 
-    /** Whether a host cannot reach the API, as through a proxy that knows only former masters. */
+    /** Whether a host cannot use the API, as with rejected credentials, or through a proxy that knows only former masters. */
     private boolean isCutOff(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (stepId != StepId.RESET_DRAINED) {
-            // An apply may bring the API back, but it does not update the proxy of a leaving host.
-            var known = NginxConfig.masters(Balancer.onEveryNode(cluster) ? seen.text(NginxConfig.ALL) : "");
-            return !known.isEmpty()
-                    && fleet.answering(cluster.masters()).stream()
-                            .map(Host::address)
-                            .noneMatch(known::contains);
+        if (stepId == StepId.RESET_DRAINED) {
+            return !isAccepted(seen, cluster.endpoint().hostPort(), cluster);
         }
+        // An apply may bring the API back or move its endpoint, but it updates neither the proxy nor the credentials of
+        // a leaving host.
+        var known = NginxConfig.masters(Balancer.onEveryNode(cluster) ? seen.text(NginxConfig.ALL) : "");
+        var masters = fleet.answering(cluster.masters());
+        return (!known.isEmpty() && masters.stream().map(Host::address).noneMatch(known::contains))
+                || (fleet.answers(Fleet.API)
+                        && !isAccepted(seen, cluster.endpoint().hostPort(), cluster)
+                        && masters.stream()
+                                .map(master -> Ip.bracketed(master.address()) + ":"
+                                        + cluster.kubeadm().bindPort())
+                                .noneMatch(server -> isAccepted(seen, server, cluster)));
+    }
+
+    private static boolean isAccepted(Seen seen, String server, Cluster cluster) {
         var ask = Apiservers.get(
                 Roles.KUBELET.path(),
-                "https://" + cluster.endpoint().hostPort(),
+                "https://" + server,
                 Release.of(cluster).previous().readiness());
-        return !seen.get(Read.passing(ask.toArray(String[]::new))).ok();
+        return seen.get(Read.passing(ask.toArray(String[]::new))).ok();
     }
 
     /** Whether the node is drained. Otherwise its pods are deleted with the node. */

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.SettingsKept;
 import io.kha.internal.recipe.drift.ConfigsRewritten;
 import io.kha.internal.recipe.etcd.StackedEtcdKept;
+import io.kha.internal.recipe.host.DiskSpace;
 import io.kha.internal.recipe.host.HostFacts;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
@@ -39,7 +40,7 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
-                Lists.with(History.READS, HostFacts.CLOCK),
+                Lists.with(History.READS, HostFacts.CLOCK, DiskSpace.SYSTEM),
                 new AuthoritiesPlaced().reads(scope),
                 new SettingsKept().reads(scope),
                 new StackedEtcdKept().reads(scope),

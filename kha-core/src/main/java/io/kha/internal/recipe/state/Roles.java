@@ -1,20 +1,14 @@
 package io.kha.internal.recipe.state;
 
 import io.kha.Cluster;
-import io.kha.Host;
 import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Remedies;
-import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
-import io.kha.internal.step.Fleet;
-import io.kha.internal.step.Reported;
 import io.kha.internal.util.Matches;
-import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
@@ -92,22 +86,5 @@ public final class Roles {
     public static Optional<String> server(Seen node, Read.File kubeconfig) {
         var text = node.get(Read.secret(kubeconfig.path())).secret();
         return Matches.of(SERVER, text == null ? "" : text.revealText()).findFirst();
-    }
-
-    /** Refuses a host whose node has joined under another name than the definition's. */
-    public static Optional<Decision> renamed(Host host, String node, Fleet fleet) {
-        return node.equals(host.name())
-                ? Optional.empty()
-                : Optional.of(Reported.refused(
-                        fleet,
-                        host.name(),
-                        "the host is already the node " + node + ", and a node cannot be renamed",
-                        Remedies.of(
-                                        "keep the name: ",
-                                        Remedy.HOST.of(node, host.address()).on(host))
-                                .or(
-                                        "or first apply a definition that has that host only in ",
-                                        Remedy.LEAVING.mention(),
-                                        ", and then this one")));
     }
 }

@@ -1,0 +1,117 @@
+package io.kha.internal.recipe.state;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.UnitFiles;
+import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Reported;
+import io.kha.internal.util.Matches;
+import io.kha.step.Decision;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells which node a host's files make it. If that is not the definition's name, the host is a clone, or the definition renames it. */
+public final class NodeIdentity {
+    private static final Pattern FLAG = Pattern.compile("--hostname-override=([\\w.-]+)");
+
+    private NodeIdentity() {}
+
+    public static List<Read.File> reads(Cluster cluster) {
+        return cluster.binaries().isPresent()
+                ? List.of(Read.text(UnitFiles.flagFile(UnitProgram.KUBELET, cluster)))
+                : List.of(Read.text(Names.JOIN_DOCUMENT), Read.text(Names.INIT_DOCUMENT));
+    }
+
+    /** The name under which the host has joined; empty if it is no node, or if that is unknown. */
+    private static Optional<String> name(Seen seen, Cluster cluster) {
+        return Known.asked(() -> readName(seen, cluster)).flatMap(name -> name);
+    }
+
+    private static Optional<String> readName(Seen seen, Cluster cluster) {
+        return reads(cluster).stream()
+                .filter(_ -> seen.get(Roles.KUBELET).exists())
+                .map(file -> seen.text(file.path()))
+                .flatMap(text -> cluster.binaries().isPresent()
+                        ? Matches.of(FLAG, text)
+                        : KubeadmSettings.nodeName(text).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> otherName(Host host, Fleet fleet) {
+        return name(fleet.advisory().seen(host), fleet.cluster()).filter(node -> !node.equals(host.name()));
+    }
+
+    /** Whether a host has the files of a node that another machine still is. An apply may not read that machine, and its plan has refused renamed nodes. */
+    public static boolean isClone(Host host, Fleet fleet) {
+        return otherName(host, fleet)
+                .filter(node -> fleet.isApplying() || isElsewhere(node, host, fleet.advisory()))
+                .isPresent();
+    }
+
+    /** Asks the definition's host of that name. Without it, a Node that is Ready at another machine's address tells. */
+    private static boolean isElsewhere(String node, Host host, Fleet fleet) {
+        var cluster = fleet.cluster();
+        boolean defined = fleet.answering(Where.withLeaving(cluster)).stream()
+                .filter(other -> other.name().equals(node))
+                .flatMap(other -> name(fleet.seen(other), cluster).stream())
+                .anyMatch(node::equals);
+        return defined || Known.asked(() -> runsElsewhere(node, host, fleet)).orElse(false);
+    }
+
+    private static boolean runsElsewhere(String node, Host host, Fleet fleet) {
+        var own = HostAddresses.of(fleet.seen(host).get(HostAddresses.READ)).others();
+        return Stream.ofNullable(ApiLists.nodes(fleet).get(node))
+                .filter(ApiLists::isReady)
+                .map(ApiLists::addresses)
+                .anyMatch(its -> !its.contains(host.address()) && Collections.disjoint(its, own));
+    }
+
+    /** Refuses a host whose files are those of another node than the definition's. */
+    public static Optional<Decision> refusal(Host host, Fleet fleet) {
+        return otherName(host, fleet).flatMap(node -> refusal(host, node, fleet));
+    }
+
+    /** The same for a caller that has read the node's name. */
+    public static Optional<Decision> refusal(Host host, String node, Fleet fleet) {
+        if (node.equals(host.name())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                isElsewhere(node, host, fleet.advisory())
+                        ? Reported.refused(
+                                fleet,
+                                host.name(),
+                                "the host is a clone of the node " + node + ", and has that node's credentials",
+                                Remedies.of(
+                                        Remedy.RESET_HOST.run(host.name()).on(host),
+                                        ", which wipes only the clone, then ",
+                                        Remedy.RETRY))
+                        : Reported.refused(
+                                fleet,
+                                host.name(),
+                                "the host is already the node " + node + ", and a node cannot be renamed",
+                                Remedies.of(
+                                                "keep the name: ",
+                                                Remedy.HOST
+                                                        .of(node, host.address())
+                                                        .on(host))
+                                        .or(
+                                                "or first apply a definition that has that host, under that name, only in ",
+                                                Remedy.LEAVING.mention(),
+                                                ", and then this one")));
+    }
+}
