@@ -16,6 +16,7 @@ import java.util.Optional;
 @CheckReturnValue
 public final class Dns extends Setting {
 
+    private boolean managed = true;
     private Optional<Integer> replicas = Optional.empty();
     private Map<String, String> requests = Map.of();
     private Map<String, String> limits = Map.of();
@@ -27,6 +28,19 @@ public final class Dns extends Setting {
     /** No settings: CoreDNS stays as it is. */
     public static Dns defaults() {
         return new Dns();
+    }
+
+    /**
+     * Sets whether kha checks CoreDNS, and puts back what is missing of it. The default is true. Turn it off if you have removed or replaced
+     * the CoreDNS of kubeadm.
+     */
+    public Dns managed(boolean on) {
+        return with(this, v -> v.managed = on);
+    }
+
+    /** Whether kha checks CoreDNS, and puts back what is missing of it. */
+    public boolean isManaged() {
+        return managed;
     }
 
     /** Sets the number of pods. The default is 2. */
@@ -96,7 +110,7 @@ public final class Dns extends Setting {
 
     @Override
     public String toString() {
-        return "CoreDNS"
+        return (managed ? "CoreDNS" : "unmanaged DNS")
                 + replicas.map(pods -> " with " + pods + " pods").orElse("")
                 + (upstream.isEmpty() ? "" : ", upstream " + upstream)
                 + (zones.isEmpty() ? "" : ", zones " + zones.keySet());

@@ -7,6 +7,7 @@ import io.kha.Cluster;
 import io.kha.Health;
 import io.kha.fixtures.Fleets;
 import io.kha.fixtures.Sample;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.StartFiles;
 import io.kha.internal.simulation.host.StaticPods;
@@ -44,6 +45,7 @@ class DamageSweepTest {
         for (var hosts : List.of(cluster.masters(), cluster.workers())) {
             ofFiles(whole.host(hosts.get(random.nextInt(hosts.size())).name()), random, all);
         }
+        ofObjects(whole, all);
         Collections.shuffle(all, random);
         var wrong = new ArrayList<String>();
         int harmful = 0;
@@ -71,6 +73,28 @@ class DamageSweepTest {
     private static boolean isHealthy(SimulatedFleet fleet, Cluster cluster) {
         try (var kha = Built.kha(fleet)) {
             return kha.verify(cluster).health().orElseThrow().state() == Health.State.HEALTHY;
+        }
+    }
+
+    /** The cluster runs nothing but its system add-ons. */
+    private static void ofObjects(SimulatedFleet whole, List<Damage> all) {
+        var rbac = "/apis/rbac.authorization.k8s.io/v1";
+        for (var list : List.of(
+                "/apis/apps/v1/deployments",
+                "/apis/apps/v1/daemonsets",
+                "/api/v1/services",
+                "/api/v1/configmaps",
+                "/api/v1/serviceaccounts",
+                rbac + "/clusterroles",
+                rbac + "/clusterrolebindings")) {
+            for (var object :
+                    Doc.parse(whole.ask("GET", list, "", "").body()).at("items").items()) {
+                var namespace = object.namespace().isEmpty() ? "" : "/namespaces/" + object.namespace();
+                var path = list.replaceFirst("/\\w+$", namespace + "$0/" + object.name());
+                all.add(new Damage(
+                        path + " is deleted",
+                        fleet -> assertTrue(fleet.ask("DELETE", path, "", "").found(), path)));
+            }
         }
     }
 

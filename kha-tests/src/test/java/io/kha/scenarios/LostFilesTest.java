@@ -52,7 +52,7 @@ class LostFilesTest {
 
     private List<Diagnostic> drift(Cluster cluster) {
         return kha.verify(cluster).findings().stream()
-                .filter(it -> it.check().equals("node/drift"))
+                .filter(it -> it.check().matches("node/drift|pki/keys"))
                 .toList();
     }
 

@@ -15,6 +15,7 @@ import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Programs;
+import io.kha.ServiceProxy;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -116,11 +117,15 @@ class UsersChangesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {PROXY, DNS})
-    void aRemovedAddonStaysAway(String addon) {
+    void anAddonThatTheDefinitionTurnsOffStaysAway(String addon) {
         given(at("1.34.3"));
         fleet.ask("DELETE", addon, "", "");
-        become(at("1.35.2"));
-        become(at("1.35.2").with(c -> c.images(i -> i.repository("mirror.example.org"))));
+        var without = addon.equals(DNS)
+                ? cluster.with(c -> c.dns(d -> d.managed(false)))
+                : cluster.with(c -> c.serviceProxy(ServiceProxy.none()));
+        become(without);
+        become(without.with(c -> c.kubernetes("1.35.2")));
+        become(without.with(c -> c.kubernetes("1.35.2").images(i -> i.repository("mirror.example.org"))));
         assertFalse(exists(addon));
     }
 
@@ -165,10 +170,9 @@ class UsersChangesTest {
         says(problems, "kube-proxy: kubeadm 1.31.2 reverts your changes to nodeSelector:");
 
         fleet.ask("DELETE", PROXY, "", "");
-        says(kha.plan(newer).errors(), "`kubectl -n kube-system delete configmap kube-proxy`");
         fleet.ask("DELETE", MAPS + "kube-proxy", "", "");
         become(newer);
-        assertFalse(exists(PROXY));
+        assertTrue(exists(PROXY), "the definition has it");
         says(get(DNS), "170Mi");
     }
 

@@ -7,6 +7,8 @@ import io.kha.internal.simulation.host.PemFile;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.host.StartFiles;
 import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.kubernetes.PodTokens;
+import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -35,6 +37,12 @@ final class WhatWorks {
         fleet.advance(Duration.ofMinutes(2));
         var it = new WhatWorks(fleet);
         FleetParts.of(fleet).changing(it::controlPlane);
+        if (!ApiServers.in(fleet).all().isEmpty()) {
+            fleet.ask("GET", "/api/v1/pods", "", ""); // which lets the controllers work
+            FleetParts.of(fleet)
+                    .changing(() ->
+                            it.addons(ApiServers.in(fleet).all().getFirst().etcd().objects));
+        }
         return it.facts;
     }
 
@@ -57,6 +65,24 @@ final class WhatWorks {
                 facts.add(checking + " accepts " + presented);
             }
         }));
+    }
+
+    /** A pod starts only with its ConfigMaps, and does its work only if the API accepts it. */
+    private void addons(ApiObjects objects) {
+        for (var pod : objects.list("pods", "")) {
+            var namespace = pod.at("/metadata/namespace").asString();
+            boolean starts = pod.findValues("configMap").stream()
+                    .allMatch(it ->
+                            objects.get("configmaps", namespace, it.path("name").asString()) != null);
+            if (starts
+                    && pod.at("/spec").has("serviceAccountName")
+                    && new PodTokens(fleet, objects).status(pod) == 200) {
+                facts.add("the API accepts a pod of " + pod.at("/spec/serviceAccountName"));
+                objects.list("services", namespace).stream()
+                        .filter(it -> it.at("/spec/selector/k8s-app").equals(pod.at("/metadata/labels/k8s-app")))
+                        .forEach(it -> facts.add("the Service " + it.at("/metadata/name") + " leads to a pod"));
+            }
+        }
     }
 
     private void component(SimulatedHost host, Launch launch) {

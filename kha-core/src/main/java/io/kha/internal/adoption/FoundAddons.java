@@ -94,8 +94,15 @@ public final class FoundAddons {
                     .withDetail(", ", "so the definition neither changes nor removes them")
                     .withDetail(": ", String.join(", ", names)));
         }
-        return cluster.with(c ->
-                c.addons(cluster.addons().keep(names.toArray(String[]::new))).dns(_ -> dns(api)));
+        return cluster.with(c -> c.addons(cluster.addons().keep(names.toArray(String[]::new)))
+                .dns(_ -> lacksDns(cluster, api) ? Dns.defaults().managed(false) : dns(api)));
+    }
+
+    /** Until 1.21, kubeadm could install kube-dns instead. */
+    private static boolean lacksDns(Cluster cluster, Seen api) {
+        return cluster.binaries().isEmpty()
+                && cluster.kubernetes().atLeast(1, 21)
+                && Documents.object(api, DNS).isMissingNode();
     }
 
     /** The present values of the settings that kha has made. */

@@ -31,7 +31,20 @@ final class DnsCheck implements Check {
             return;
         }
         var binaries = draft.binaries();
-        if (binaries != null && !binaries.hasDns()) {
+        if (!dns.isManaged() && binaries != null) {
+            findings.error(
+                    "dns.managed",
+                    "this setting is for kubeadm's CoreDNS. A cluster from binaries has binaries.withoutDns",
+                    KeyEdits.remove("the setting"));
+        } else if (!dns.isManaged()) {
+            if (!dns.managed(true).equals(Dns.defaults())) {
+                findings.error(
+                        "dns.managed",
+                        "kha applies no settings to a DNS that it does not manage",
+                        Remedies.either(
+                                KeyEdits.remove("the setting"), Remedies.manual("remove the other keys of dns")));
+            }
+        } else if (binaries != null && !binaries.hasDns()) {
             findings.error(
                     "dns",
                     "the cluster has no DNS to apply these settings to",

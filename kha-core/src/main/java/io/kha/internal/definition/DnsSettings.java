@@ -11,6 +11,13 @@ final class DnsSettings {
     private static final Codec<List<String>> SERVERS = new ListCodec<>(Scalars.TEXT);
 
     static final Section<Dns, Dns> DNS = Section.of(Dns::defaults)
+            .key(
+                    "managed",
+                    "false",
+                    "Whether kha checks CoreDNS and recreates its missing objects. Set it to false if you have removed or replaced kubeadm's CoreDNS. Default: true.",
+                    Scalars.SWITCH,
+                    Dns::isManaged,
+                    Dns::managed)
             .optional(
                     "replicas",
                     "3",

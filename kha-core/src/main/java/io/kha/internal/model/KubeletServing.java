@@ -37,6 +37,17 @@ public final class KubeletServing {
         return isOn(cluster) && cluster.binaries().isEmpty();
     }
 
+    /** Whether a kubelet of kubeadm requests its serving certificate from the API. */
+    public static boolean isRequested(Cluster cluster, Host node) {
+        if (cluster.binaries().isPresent()
+                || !(cluster.masters().contains(node) || cluster.workers().contains(node))) {
+            return false;
+        }
+        var settings = cluster.node(node);
+        return String.valueOf(settings.kubelet().get("serverTLSBootstrap")).equals("true")
+                || "true".equals(settings.kubeletArgs().get("rotate-server-certificates"));
+    }
+
     /** The value of {@link #FLAG}. The apiserver's pod sees only kubeadm's own folder of certificates. */
     public static String authority(Cluster cluster) {
         return cluster.kubeadm().certificatesDir().orElse("/etc/kubernetes/pki") + "/ca.crt";

@@ -5,7 +5,6 @@ import static io.kha.internal.operations.ProbeFindings.PODS;
 import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.findTexts;
 
-import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
@@ -15,6 +14,7 @@ import io.kha.Report;
 import io.kha.Wording;
 import io.kha.internal.document.Reports;
 import io.kha.internal.engine.HostLocks;
+import io.kha.internal.model.SystemAddon;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
@@ -204,7 +204,7 @@ public final class DeepVerification {
             findings.warning(
                     ProbeFindings.NETWORK, "", "only one test pod runs, so pod-to-pod traffic was not tested", AGAIN);
         }
-        var hasDns = cluster.binaries().map(Binaries::hasDns).orElse(true);
+        var hasDns = SystemAddon.DNS.isWanted(cluster);
         if (!hasDns) {
             findings.warning(
                     ProbeFindings.DNS,

@@ -79,6 +79,36 @@ class CredentialScriptsTest {
         assertNotEquals(0, publicKeys("openssl() { return 1; }").exit());
     }
 
+    @Test
+    void onlyATokenThatIsRefusedEachTimeIsReported() throws Exception {
+        var pods = """
+                pod() {
+                  mkdir -p pods/$1/{containers/$2,volumes/kubernetes.io~projected/access}
+                  printf kube-system >pods/$1/volumes/kubernetes.io~projected/access/namespace
+                  printf $3 >pods/$1/volumes/kubernetes.io~projected/access/token
+                }
+                pod a kube-proxy stale; pod b coredns good; pod c web stale; pod d kube-flannel unbound; pod e coredns late
+                sleep() { :; }
+                timeout() {
+                  case $(cat) in
+                    *'Bearer stale'*) status=401 ;;
+                    */nodes*'Bearer unbound'*) status=403 ;;
+                    *'Bearer late'*) if mkdir asked; then status=403; else status=200; fi ;;
+                    *) status=200 ;;
+                  esac
+                  printf 'HTTP/1.0 %s Words\\r\\n\\r\\n' $status
+                }
+                set -- 127.0.0.1:6443 .
+                """;
+        assertEquals(
+                List.of("401 kube-system a", "403 kube-system d"),
+                bash(pods + Templates.text("pod-tokens"))
+                        .output()
+                        .lines()
+                        .sorted()
+                        .toList());
+    }
+
     private Ran publicKeys(String setup) throws Exception {
         return bash(KEYS + setup + "\n" + Templates.text("public-keys").replaceAll(" /(etc|var)/", " $1/"));
     }

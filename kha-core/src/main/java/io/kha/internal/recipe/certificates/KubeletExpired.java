@@ -2,10 +2,12 @@ package io.kha.internal.recipe.certificates;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.KubeletServing;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
@@ -25,6 +27,7 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -63,7 +66,7 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
         super(
                 StepId.KUBELET_EXPIRED,
                 "the kubelet's certificate has not expired",
-                Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read(), CURRENT)));
+                Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read(), CURRENT, SERVER)));
         this.unrepaired = unrepaired;
     }
 
@@ -77,7 +80,10 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
         var reason = UNFINISHED.or(
                 seen,
                 Expiry.passed(CLIENT.stream(), seen, fleet).map(Expiry::reason).or(() -> damaged(seen)));
-        if (reason.isEmpty() || !Roles.isNode(seen) || unrepaired.stops(seen.host(), fleet)) {
+        if (reason.isEmpty() || !Roles.isNode(seen)) {
+            return serving(seen, fleet);
+        }
+        if (unrepaired.stops(seen.host(), fleet)) {
             return Decision.satisfied();
         }
         var refusal = CaFiles.CLUSTER.silentOwner(fleet);
@@ -86,7 +92,7 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
         }
         var ops = new ArrayList<>(List.of(NodeBack.AWAITED.begin(), KubeletCertificates.client(seen.host(), fleet)));
         var script = HostScript.of("renew-kubelet", "client");
-        if (Expiry.passed(Stream.of(SERVER), seen, fleet).isPresent()) {
+        if (Expiry.passed(Stream.of(SERVER), seen, fleet).isPresent() || lacksServing(seen, fleet)) {
             ops.add(KubeletCertificates.server(seen.host(), fleet));
             script = script.with(List.of("server"));
         }
@@ -99,6 +105,41 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
         ops.add(script.restarting(seen.host(), fleet.cluster())
                 .attached(Duration.ofMinutes(3), ApiLists.disturbedAnd(CLIENT)));
         return Decision.change(reason.get(), UNFINISHED.around(ops));
+    }
+
+    /**
+     * Signs the serving certificate of a kubelet that would request it, because Kubernetes approves no such request. A new node gets it
+     * before its kubelet starts.
+     */
+    private Decision serving(Seen seen, Fleet fleet) {
+        if (!lacksServing(seen, fleet) || unrepaired.stops(seen.host(), fleet)) {
+            return Decision.satisfied();
+        }
+        var written = KubeletCertificates.server(seen.host(), fleet);
+        var makes = Map.<Read<?>, Object>of(SERVER, Op.Unsettled.UNSETTLED);
+        var link = Roles.isNode(seen)
+                ? HostScript.of("renew-kubelet", "server")
+                        .restarting(seen.host(), fleet.cluster())
+                        .attached(Duration.ofMinutes(3), makes)
+                : NeededOps.command(
+                        List.of("ln", "-sfn", PKI + "kubelet-server-kha.pem", SERVER.path()),
+                        Duration.ofSeconds(20),
+                        makes);
+        return CaFiles.CLUSTER
+                .silentOwner(fleet)
+                .orElseGet(() ->
+                        Decision.change("no CSR for the kubelet's serving certificate was approved", written, link));
+    }
+
+    /** A kubelet asks for the next certificate before nine tenths of the lifetime are over, so one with an approver never gets this far. */
+    private static boolean lacksServing(Seen seen, Fleet fleet) {
+        return KubeletServing.isRequested(fleet.cluster(), seen.host())
+                && CertificateText.readable(seen.get(SERVER)).stream().limit(1).allMatch(it -> {
+                    var end = it.getNotAfter().toInstant();
+                    var last =
+                            Duration.between(it.getNotBefore().toInstant(), end).dividedBy(12);
+                    return end.minus(last).isBefore(fleet.now());
+                });
     }
 
     /** The kubelet does not flush a certificate that it has rotated. */

@@ -120,7 +120,9 @@ public final class DriftReview {
     /** The drift that no plan repairs. */
     private static List<Drift> lasting(Seen seen, Fleet fleet) {
         return Lists.concat(
-                new Credentials().drift(seen, fleet),
+                Lists.concat(
+                        new Credentials().drift(seen, fleet),
+                        Known.orElse(() -> KeyFaults.lasting(seen, fleet), List.<Drift>of())),
                 Known.orElse(() -> KubeletOverrides.ofFields(seen, fleet), List.<Drift>of()),
                 Known.orElse(() -> KubeletOverrides.ofFlags(seen, fleet), List.<Drift>of()));
     }

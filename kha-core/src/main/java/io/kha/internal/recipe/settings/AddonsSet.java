@@ -5,9 +5,11 @@ import io.kha.Host;
 import io.kha.internal.adoption.AddonEdits;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.ReadyWorkloads;
+import io.kha.internal.model.SystemAddon;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -22,6 +24,7 @@ import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.Fleet;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Rewrite;
@@ -30,25 +33,81 @@ import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives kube-proxy and the cluster's DNS their settings. The first master does the work, and all masters note it. */
-public final class AddonsSet extends SettingsStep implements Reviewer {
+/** Gives kube-proxy and the cluster's DNS their settings, and puts back their missing objects. The first master does the work, and all masters note it. */
+public final class AddonsSet extends SettingsStep implements Reviewer, NamedStep.Restoring {
+    private final boolean restoring;
+
     public AddonsSet() {
+        this(false);
+    }
+
+    private AddonsSet(boolean restoring) {
         super(
                 StepId.SETTINGS_ADDONS,
                 "kube-proxy and the DNS have their settings",
                 SettingGroup.KUBE_PROXY,
                 SettingGroup.DNS);
+        this.restoring = restoring;
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        return mayTakeKubeProxy(seen.host(), fleet.advisory()) ? kubeProxyRuns(fleet) : super.decide(seen, fleet);
+        if (mayTakeKubeProxy(seen.host(), fleet.advisory())) {
+            return kubeProxyRuns(fleet);
+        }
+        var settings = super.decide(seen, fleet);
+        var reasons = new ArrayList<String>();
+        var ops = new ArrayList<Op>();
+        for (var addon : SystemAddon.values()) {
+            var kinds = missing(addon, seen.host(), fleet);
+            if (!kinds.isEmpty()) {
+                reasons.add(addon + " lacks its " + String.join(", ", kinds));
+                ops.add(AddonScripts.of(script("put-back-addon", seen, Patches.without(fleet.cluster())))
+                        .with(Lists.concat(List.of(addon.toString()), kinds))
+                        .attached(Duration.ofMinutes(5), ApiLists.EVERYTHING));
+            }
+        }
+        if (settings instanceof Decision.Change change) {
+            return Decision.change(
+                    String.join("; ", Lists.with(reasons, change.reason())), Lists.concat(ops, change.ops()));
+        }
+        return ops.isEmpty() || settings instanceof Decision.Refused
+                ? settings
+                : Decision.change(String.join("; ", reasons), ops);
+    }
+
+    /** The kinds of an add-on's objects that a master has to put back. kubeadm makes them in a first build, and a restore keeps the backup's. */
+    private List<String> missing(SystemAddon addon, Host master, Fleet fleet) {
+        var now = fleet.advisory();
+        if (restoring
+                || fleet.leavesOut(id(), master)
+                || !now.answers(Fleet.API)
+                || !ControlPlane.existing(now).equals(Optional.of(master))) {
+            return List.of();
+        }
+        // Without a step on the API, nothing has asked for the objects.
+        return Known.orElse(
+                        () -> now.seen(Fleet.API)
+                                        .api(addon.path(addon.workload()))
+                                        .status()
+                                < 500,
+                        false)
+                ? Known.asked(() -> addon.missing(now.seen(Fleet.API), now.cluster()))
+                        .orElse(List.of())
+                : List.of();
+    }
+
+    @Override
+    public Step inRestore() {
+        return new AddonsSet(true);
     }
 
     /** Whether the definition lacks a kube-proxy that runs, while no host tells if it belongs there and {@link SettingsRecovered} has to wait. */

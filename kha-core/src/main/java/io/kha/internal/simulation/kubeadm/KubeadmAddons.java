@@ -5,6 +5,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.objects.ApiKinds;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.testing.SimulatedHost;
@@ -82,6 +83,18 @@ public record KubeadmAddons(SimulatedHost host, ApiObjects objects) {
             }
         }
         return false;
+    }
+
+    /** kha's script {@code put-back-addon ADDON KIND..}, with the definition's ClusterConfiguration. */
+    public void putBack(ObjectNode cluster, List<String> arguments) {
+        var names = arguments.getFirst().equals("coredns") ? ".*(coredns|kube-dns)" : ".*(kube-proxy|node-proxier)";
+        for (var object : KubeadmInit.objects(host, cluster, new KubeadmNode(host, "init", cluster).endpoint())) {
+            var path = path(object);
+            if (path.name().matches(names)
+                    && arguments.stream().skip(1).map(ApiKinds::plural).anyMatch(path.resource()::equals)) {
+                objects.put(path, object.without("path"));
+            }
+        }
     }
 
     public void forgetSpread() {

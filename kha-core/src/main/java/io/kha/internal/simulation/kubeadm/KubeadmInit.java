@@ -151,15 +151,17 @@ public final class KubeadmInit implements Program {
         int minor = KubernetesPrograms.minor(asText(cluster.path("kubernetesVersion")));
         for (var object : objects(api.host(), cluster, endpoint)) {
             var path = asText(object.remove("path"));
-            if ((skipped && path.contains("/kube-system/")) || (minor < 11 && path.endsWith("/configmaps/coredns"))) {
+            if ((skipped && path.matches(".*/(kube-system|rbac\\..*)/.*"))
+                    || (minor < 11 && path.endsWith("/configmaps/coredns"))) {
                 continue;
             }
-            if (path.endsWith("/kube-proxy") && config.skips("addon/kube-proxy")) {
+            if (path.matches(".*(/kube-proxy|:node-proxier)") && config.skips("addon/kube-proxy")) {
                 continue;
             }
-            if (path.endsWith("/coredns") && minor < 11) {
+            if (path.endsWith("/deployments/coredns") && minor < 11) {
                 path = path.replace("/coredns", "/kube-dns");
                 object.withObject("/spec").remove("replicas");
+                object.withObject("/spec/template/spec").remove("volumes");
             }
             if (path.endsWith("/kube-proxy") && minor < 9 && object.has("data")) {
                 object.withObject("/data").remove("config.conf");

@@ -31,6 +31,7 @@ public record Credentials(SimulatedFleet fleet, ApiObjects objects) {
 
     /** Apiservers add their authorities and never remove one. The leading controller-manager, if there is one, publishes its own. */
     void publish(boolean managed) {
+        new PodTokens(fleet, objects).issue();
         for (var server : ApiServers.in(fleet).all()) {
             if (server.etcd().objects == objects) {
                 ENTRIES.forEach((entry, file) -> add(entry, server.host().text(Trust.PKI + file)));

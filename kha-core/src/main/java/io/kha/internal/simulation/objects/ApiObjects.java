@@ -3,6 +3,7 @@ package io.kha.internal.simulation.objects;
 import io.kha.internal.simulation.faults.OpFailure;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +22,12 @@ public final class ApiObjects {
     private long version = 100;
     private transient boolean changed; // in more than a resourceVersion, since the last round began
     private transient @Nullable Round last;
+
+    /** A pod's token. It is signed by an issuer with a key, for the ServiceAccount with a UID, since a boot of the pod's node. */
+    public record Token(String issuer, String key, String account, int boots, Instant due) {}
+
+    /** By the UIDs of their pods. A fleet from a directory issues them anew. */
+    public final transient Map<String, Token> tokens = new HashMap<>();
 
     private record Round(Object inputs, long writes, long end) {}
 

@@ -87,6 +87,13 @@ record ChangeScripts(SimulatedHost host) {
         }
     }
 
+    void putBackAddon(byte[] script, List<String> arguments) {
+        new KubeadmAddons(host).putBack(document(script, "ClusterConfiguration"), arguments);
+        if (arguments.getFirst().equals("kube-proxy") && arguments.contains("ConfigMap")) {
+            setKubeProxy(script, List.of());
+        }
+    }
+
     void upgradeAddons(byte[] script) {
         if (document(script, "InitConfiguration").has("patches")) {
             throw new OpFailure(1, "CoreDNS cannot be given its RBAC permissions: invalid Yaml document separator");

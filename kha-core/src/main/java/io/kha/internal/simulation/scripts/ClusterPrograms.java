@@ -89,6 +89,10 @@ public final class ClusterPrograms {
             if (argv.indexOf("etcd-voters") == 3) {
                 return Program.ok(""); // a simulated etcd has no raft snapshots
             }
+            if (argv.indexOf("put-back-addon") == 2) {
+                new ChangeScripts(host).putBackAddon(input, argv.subList(3, argv.size()));
+                return Program.ok("");
+            }
             if (argv.indexOf("rehearse") == 3) {
                 return RehearseScript.run(host, argv.get(4), input);
             }

@@ -9,6 +9,7 @@ import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.LoadedCertificates;
 import io.kha.internal.simulation.kubernetes.Neighbourhood;
 import io.kha.internal.simulation.kubernetes.Openssl;
+import io.kha.internal.simulation.kubernetes.PodTokens;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -47,6 +48,7 @@ record Answers(SimulatedFleet fleet) {
             case Read.Command c
             when c.argv().indexOf("stale-processes") == 3 -> Program.ok(LoadedCertificates.stale(host));
             case Read.Command c when c.argv().indexOf("public-keys") == 3 -> Program.ok(Openssl.publicKeys(host));
+            case Read.Command c when c.argv().indexOf("pod-tokens") == 3 -> Program.ok(PodTokens.refused(host));
             case Read.Command c when c.argv().indexOf("neighbours") == 3 -> Program.ok(Neighbourhood.of(host));
             case Read.Command c -> FleetParts.of(fleet).runProgram(host, c.argv(), new byte[0]);
             case Read.Api _ -> throw new IllegalArgumentException(read + " is not for a host");

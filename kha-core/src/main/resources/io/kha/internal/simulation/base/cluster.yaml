@@ -35,6 +35,8 @@ spec:
       tolerations:
         - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
         - {key: node-role.kubernetes.io/master, effect: NoSchedule}
+      serviceAccountName: coredns
+      volumes: [{name: config-volume, configMap: {name: coredns}}]
       containers:
         - name: coredns
           image: ${coredns}
@@ -53,6 +55,24 @@ metadata:
     k8s-app: kube-dns
 spec:
   clusterIP: ${dns}
+  selector:
+    k8s-app: kube-dns
+---
+path: /api/v1/namespaces/kube-system/serviceaccounts/coredns
+---
+path: /apis/rbac.authorization.k8s.io/v1/clusterroles/system:coredns
+rules:
+  - {apiGroups: [""], resources: [endpoints, services, pods, namespaces], verbs: [list, watch]}
+---
+path: /apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:coredns
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:coredns"}
+subjects: [{kind: ServiceAccount, name: coredns, namespace: kube-system}]
+---
+path: /api/v1/namespaces/kube-system/serviceaccounts/kube-proxy
+---
+path: /apis/rbac.authorization.k8s.io/v1/clusterrolebindings/kubeadm:node-proxier
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:node-proxier"}
+subjects: [{kind: ServiceAccount, name: kube-proxy, namespace: kube-system}]
 ---
 path: /api/v1/namespaces/kube-system/configmaps/kube-proxy
 metadata:
@@ -97,6 +117,8 @@ spec:
     spec:
       tolerations:
         - operator: Exists
+      serviceAccountName: kube-proxy
+      volumes: [{name: kube-proxy, configMap: {name: kube-proxy}}]
       containers:
         - name: kube-proxy
           image: ${repository}/kube-proxy:${version}

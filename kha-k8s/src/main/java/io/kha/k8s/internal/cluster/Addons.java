@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Binaries;
 import io.kha.Cluster;
+import io.kha.internal.model.SystemAddon;
 import io.kha.internal.nodes.DnsImage;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.util.LineEndings;
@@ -17,7 +17,7 @@ final class Addons {
     private Addons() {}
 
     static boolean hasDns(Cluster cluster) {
-        return cluster.binaries().map(Binaries::hasDns).orElse(true);
+        return SystemAddon.DNS.isWanted(cluster);
     }
 
     /** The values are checked names and addresses, without quotes or blanks. */

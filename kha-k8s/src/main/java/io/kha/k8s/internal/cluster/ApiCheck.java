@@ -5,8 +5,10 @@ import io.kha.Diagnostic;
 import io.kha.Diagnostic.Severity;
 import io.kha.Host;
 import io.kha.Wording;
+import io.kha.internal.model.SystemAddon;
 import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Finding;
@@ -149,7 +151,14 @@ abstract class ApiCheck implements ClassifyingCheck, NeedsControlPlane {
         }
     }
 
-    /** How to install an add-on of kubeadm. Without the stored configuration it would get kubeadm's default subnets, endpoint and images. */
+    /** How to get an add-on back. */
+    static Remedies gettingBack(SystemAddon addon, Fleet fleet) {
+        return fleet.cluster().binaries().isPresent() || addon.isPutBack(fleet.cluster())
+                ? Remedy.APPLY.as("apply the cluster")
+                : installing(addon.toString(), fleet.answering(fleet.cluster().masters()));
+    }
+
+    /** How to install an add-on of kubeadm by hand. Without the stored configuration it would get kubeadm's default subnets, endpoint and images. */
     static Remedies installing(String addon, List<Host> masters) {
         var master = masters.stream().limit(1);
         var command = "kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}'"

@@ -140,6 +140,7 @@ public final class ApiRecipe implements StatusParts {
                 new DnsAsDefined(),
                 new DnsPods(),
                 new DnsLookup(),
+                new AddonsAccepted(),
                 new AggregatedApis(),
                 new ManifestsServe(manifests));
         return today.stream().map(OlderApi::of).toList();

@@ -19,8 +19,7 @@ final class DnsAsDefined extends ApiCheck {
     }
 
     private static boolean wanted(Cluster cluster) {
-        return !cluster.dns().equals(Dns.defaults())
-                || (Addons.hasDns(cluster) && ApiRelease.of(cluster).hasCoreDns());
+        return Addons.hasDns(cluster) && ApiRelease.of(cluster).hasCoreDns();
     }
 
     @Override
@@ -40,8 +39,7 @@ final class DnsAsDefined extends ApiCheck {
                     cluster.binaries().isPresent()
                                     || DnsChanges.replacement(cluster, api).isPresent()
                             ? Remedy.APPLY.as("apply the cluster")
-                            : installing(
-                                    "coredns", fleet.answering(fleet.cluster().masters())));
+                            : installing("coredns", fleet.answering(cluster.masters())));
             return;
         }
         if (cluster.dns().equals(Dns.defaults())) {

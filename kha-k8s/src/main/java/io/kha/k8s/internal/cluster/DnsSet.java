@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Dns;
+import io.kha.internal.model.SystemAddon;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
@@ -39,9 +40,12 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return scope.cluster().dns().equals(Dns.defaults())
-                ? List.of(Records.ALL, new Read.Api(DnsChanges.CONFIG))
-                : List.of(Records.ALL, new Read.Api(DnsSpread.DEPLOYMENT), new Read.Api(DnsChanges.CONFIG));
+        // settings/addons runs on the masters, and needs the objects of the add-on.
+        return Lists.<Read<?>>concat(
+                SystemAddon.DNS.reads(scope.cluster()),
+                scope.cluster().dns().equals(Dns.defaults())
+                        ? List.of(Records.ALL, new Read.Api(DnsChanges.CONFIG))
+                        : List.of(Records.ALL, new Read.Api(DnsSpread.DEPLOYMENT), new Read.Api(DnsChanges.CONFIG)));
     }
 
     private static Set<String> noted(Seen seen) {

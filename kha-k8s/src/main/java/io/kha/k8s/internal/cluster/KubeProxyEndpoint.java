@@ -1,10 +1,13 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.internal.model.SystemAddon;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.Fleet;
+import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.DocumentText;
+import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
@@ -13,6 +16,7 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -29,11 +33,15 @@ final class KubeProxyEndpoint extends ApiStep {
     }
 
     KubeProxyEndpoint() {
-        super(
-                StepId.KUBE_PROXY_ENDPOINT,
-                "kube-proxy uses the API endpoint",
-                new Read.Api(CONFIG_MAP),
-                new Read.Api(DAEMON_SET));
+        super(StepId.KUBE_PROXY_ENDPOINT, "kube-proxy uses the API endpoint");
+    }
+
+    /** settings/addons runs on the masters, and needs the other objects of the add-on. */
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.<Read<?>>concat(
+                List.of(new Read.Api(CONFIG_MAP), new Read.Api(DAEMON_SET)),
+                SystemAddon.KUBE_PROXY.reads(scope.cluster()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.model.SystemAddon;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedy;
@@ -37,16 +38,16 @@ final class KubeProxyHealthy extends ApiCheck {
             return;
         }
         if (config.isEmpty() || daemonSet.isEmpty()) {
-            findings.warning(
+            findings.error(
                     "",
-                    "the cluster has no kube-proxy",
-                    KeyEdits.set("serviceProxy", "none")
-                            .as("if the network replaces it, set serviceProxy none in the definition")
+                    daemonSet.isEmpty()
+                            ? "the cluster has no kube-proxy: Services get no rules"
+                            : "the ConfigMap kube-system/kube-proxy is missing, so no new pod of kube-proxy can start",
+                    gettingBack(SystemAddon.KUBE_PROXY, fleet)
                             .or(
-                                    "otherwise ",
-                                    installing(
-                                            "kube-proxy",
-                                            fleet.answering(fleet.cluster().masters()))));
+                                    KeyEdits.set("serviceProxy", "none")
+                                            .as(
+                                                    "if the network replaces kube-proxy, set serviceProxy none in the definition")));
             return;
         }
         var server = KubeProxyEndpoint.server(cluster);

@@ -3,12 +3,15 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.internal.model.KubeletServing;
 import io.kha.internal.nodes.ServedPorts;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,8 @@ import java.util.stream.Stream;
 
 /** {@code nodes/kubelets}: an apiserver reaches each kubelet, as it must for logs and exec. A node is Ready without that. */
 final class KubeletsReached extends ApiCheck {
+    private static final String REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
+
     KubeletsReached() {
         super("nodes/kubelets");
     }
@@ -39,7 +44,14 @@ final class KubeletsReached extends ApiCheck {
     void find(Seen api, Fleet fleet, Findings findings) {
         for (var question : questions(fleet).entrySet()) {
             var answer = api.get(question.getValue());
-            if (!answer.found()) {
+            var pending = answer.found() ? List.<String>of() : pending(question.getKey(), api, fleet.cluster());
+            if (!pending.isEmpty()) {
+                findings.error(
+                        question.getKey().name(),
+                        "the kubelet has no serving certificate, because its CSR " + pending.getLast()
+                                + " is pending: `kubectl logs` and `exec` fail for its pods",
+                        approving(pending.getLast(), question.getKey(), fleet.cluster()));
+            } else if (!answer.found()) {
                 findings.error(
                         question.getKey().name(),
                         "the API does not reach the kubelet, so `kubectl logs` and `exec` fail for its pods: "
@@ -55,6 +67,29 @@ final class KubeletsReached extends ApiCheck {
                 return; // after a timeout, the other kubelets were not asked
             }
         }
+    }
+
+    /** The names of a kubelet's requests for a serving certificate that nobody has answered, the newest last. */
+    private static List<String> pending(Host node, Seen api, Cluster cluster) {
+        return (cluster.kubernetes().atLeast(1, 19) ? Doc.list(api, REQUESTS) : List.<Doc>of())
+                .stream()
+                        .filter(it -> it.text("spec", "signerName").equals("kubernetes.io/kubelet-serving")
+                                && it.text("spec", "username").equals("system:node:" + node.name())
+                                && it.at("status", "conditions").items().isEmpty())
+                        .sorted(Comparator.comparing(it -> it.text("metadata", "creationTimestamp")))
+                        .map(Doc::name)
+                        .toList();
+    }
+
+    private static Remedies approving(String request, Host node, Cluster cluster) {
+        var approval = Remedies.of(
+                "check the names in the CSR, and run ",
+                Remedies.command(List.of(), "kubectl certificate approve " + request));
+        return KubeletServing.isRequested(cluster, node)
+                ? Remedy.APPLY
+                        .as("apply the cluster, which signs the certificate")
+                        .or("or ", approval)
+                : approval;
     }
 
     /** Leaves out the nodes whose trouble other checks tell: a question to a dead one would only wait. */

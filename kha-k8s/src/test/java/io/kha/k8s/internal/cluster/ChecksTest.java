@@ -302,17 +302,16 @@ class ChecksTest {
         var given = healthy().absent(KubeProxyEndpoint.CONFIG_MAP);
         assertEquals(
                 List.of(
-                        "WARNING kube-proxy/healthy: the cluster has no kube-proxy: if the network replaces it, set serviceProxy none in the definition; otherwise on a master, run"
-                                + " `kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' >stored.yaml"
-                                + " && kubeadm init phase addon kube-proxy --config stored.yaml`"),
+                        "ERROR kube-proxy/healthy: the ConfigMap kube-system/kube-proxy is missing, so no new pod of kube-proxy can start: apply the cluster;"
+                                + " if the network replaces kube-proxy, set serviceProxy none in the definition"),
                 found(new KubeProxyHealthy(), given));
     }
 
     @Test
     void dnsIsMissingOrDown() {
         assertEquals(
-                List.of("WARNING dns/pods: the cluster has no DNS: "
-                        + ApiCheck.installing("coredns", List.of()).text(Wording.JAVA)),
+                List.of("ERROR dns/pods: the cluster has no DNS: pods cannot resolve names: apply the cluster;"
+                        + " if you run a DNS of your own, say so in the definition with dns.managed: false"),
                 found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1")))));
         assertEquals(
                 List.of("WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: run `kubectl -n kube-system"
@@ -547,8 +546,8 @@ class ChecksTest {
         var evicted = ApiDocs.pod("coredns-2", "m2", "kube-dns", false).replace("\"Running\"", "\"Failed\"");
         assertEquals(List.of(), found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of(), evicted))));
         assertEquals(
-                List.of("WARNING dns/pods: the cluster has no DNS: "
-                        + ApiCheck.installing("coredns", List.of()).text(Wording.JAVA)),
+                List.of("ERROR dns/pods: the cluster has no DNS: pods cannot resolve names: apply the cluster;"
+                        + " if you run a DNS of your own, say so in the definition with dns.managed: false"),
                 found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1"), evicted))));
     }
 
@@ -563,7 +562,14 @@ class ChecksTest {
     }
 
     private static Given healthy() {
-        var given = new Given(Examples.ha())
+        var given = new Given(Examples.ha());
+        Examples.ha()
+                .hosts()
+                .forEach(host ->
+                        given.told(host.name(), AddonsAccepted.tokens(Examples.ha()), new CommandAnswer(0, "", "")));
+        given.absent(DnsSpread.DEPLOYMENT)
+                .there("/apis/apps/v1/daemonsets", ApiDocs.list())
+                .there("/apis/certificates.k8s.io/v1/certificatesigningrequests", ApiDocs.list())
                 .answered(SERVER + "/readyz", 200, "ok")
                 .there(
                         NodesReady.NODES,
