@@ -31,8 +31,11 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FlagSweepTest {
     /** The settings for which a person has to act, with the reason. */
-    private static final Map<String, String> BY_HAND =
-            Map.of("kube-apiserver encryption-provider-config=.*", "a new manifest might not read the Secrets");
+    private static final Map<String, String> BY_HAND = Map.of(
+            "etcd data-dir=.*", "only a person knows which directory has the newest data",
+            "(?i)(kubelet|fields) (cgroup-?driver|(cpu|memory)-?manager-?policy)=.*",
+                    "the kubelet does not start, and the first remedy is to read its log",
+            "kubelet node-ip=10.0.0.11", "no note has a kubelet's own address to compare with");
 
     private static final String FILE = "/etc/kubernetes/pki/mine";
 
@@ -133,10 +136,19 @@ class FlagSweepTest {
                 return List.of("has it already");
             }
             edit.make(operator.fleet);
+            Runnable restart = () -> {
+                if (setting.program.matches("kubelet|fields")) {
+                    host.stop("kubelet.service");
+                    host.start("kubelet.service");
+                }
+            };
+            restart.run();
             operator.onlyPlans = Boolean.getBoolean("kha.onlyPlans");
             if (BY_HAND.keySet().stream().anyMatch(setting.toString()::matches)) {
-                operator.byHand = () ->
-                        host.write(edit.path(), file.mode(), file.owner(), before.getBytes(StandardCharsets.UTF_8));
+                operator.byHand = () -> {
+                    host.write(edit.path(), file.mode(), file.owner(), before.getBytes(StandardCharsets.UTF_8));
+                    restart.run();
+                };
             }
             operator.toTheEnd();
             if (!operator.onlyPlans) {

@@ -10,6 +10,7 @@ import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.Endpoint;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.testing.SimulatedFleet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,9 @@ class JudgedEditsTest {
             kube-apiserver | audit-policy-file=/etc/kubernetes/pki/audit.yaml | on m1, kube-apiserver's flag audit-policy-file
             kube-scheduler | leader-elect=false | without leader election
             kube-scheduler | master=https://10.0.0.12:6443 | use only the API server on m2
+            kube-apiserver | secure-port=7443 | has another --secure-port
+            kube-apiserver | external-hostname=10.0.0.12 | has the address of m2
+            etcd | enable-v2=true | does not start with it
             etcd | force-new-cluster=true | drops all other members
             """)
     void aHarmfulOrInvalidFlagIsPutBack(String program, String flag, String why) {
@@ -110,6 +114,21 @@ class JudgedEditsTest {
     }
 
     @Test
+    void aStaticCpuPolicyIsKeptOnlyWithItsReservation() {
+        try (var operator = new FirstRemedy()) {
+            HandEdit.setting("fields", "cpuManagerPolicy", "static").make(operator.fleet);
+            says(operator.findings().getFirst(), "the definition cannot keep it");
+            HandEdit.setting("fields", "reservedSystemCPUs", "'0'").make(operator.fleet);
+            operator.onlyPlans = true;
+            operator.toTheEnd();
+
+            assertEquals(
+                    Map.of("cpuManagerPolicy", "static", "reservedSystemCPUs", "0"),
+                    operator.cluster.kubeadm().kubelet());
+        }
+    }
+
+    @Test
     void noManifestIsDeletedWhileAnotherMasterIsDown() {
         try (var operator = new FirstRemedy()) {
             HandEdit.setting("etcd", "unsafe-no-fsync", "true").make(operator.fleet);
@@ -131,6 +150,19 @@ class JudgedEditsTest {
 
             assertEquals(List.of("run", "apply"), operator.taken);
             assertEquals(List.of(), operator.indispensable());
+        }
+    }
+
+    @Test
+    void aUnitThatForcesANewClusterIsAnError() {
+        var external = Definition.parse(FirstRemedy.YAML.replace("{stacked: true}", "{}"));
+        try (var operator = new FirstRemedy(Built.fleet(external), external)) {
+            var host = operator.fleet.host("m2");
+            var before = host.text(EtcdUnit.ENVIRONMENT);
+            host.write(EtcdUnit.ENVIRONMENT, before + "# ETCD_FORCE_NEW_CLUSTER=true\n");
+            assertFalse(operator.findings().toString().contains("drops all other members"));
+            host.write(EtcdUnit.ENVIRONMENT, before + "ETCD_FORCE_NEW_CLUSTER=true\n");
+            says(operator.findings().stream().filter(Diagnostic::isError).toList(), "drops all other members");
         }
     }
 

@@ -107,7 +107,7 @@ public record Judgement(Kind kind, String why) {
             return alone;
         }
         var text = value.toString();
-        var listener = listener(name, text, hosts);
+        var listener = listener(name.equals("external-hostname") ? "advertised" : name, text, hosts);
         if (listener.isPresent()) {
             return new Judgement(
                     Kind.OF_ONE_HOST,

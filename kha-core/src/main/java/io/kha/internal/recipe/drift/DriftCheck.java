@@ -49,10 +49,11 @@ public final class DriftCheck extends NamedCheck implements ClassifyingCheck {
                         new RuntimeConfig(),
                         new Credentials(),
                         new RunningFlags(),
+                        new EtcdUnitFlags(),
                         own,
                         new EditsByHand(),
                         new KubeletOverrides())
-                : List.of(new LostUnits(), own);
+                : List.of(new LostUnits(), new EtcdUnitFlags(), own);
     }
 
     @Override

@@ -86,6 +86,35 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
                         new PutBack(path, seen, fleet).ofBroken("put this host's name and address into it", rewrite)));
     }
 
+    /** The flags that kubeadm derives from the definition. Only another master tells an edit by hand from one of the definition. */
+    List<Drift> ofDerived() {
+        var cluster = fleet.cluster();
+        var port = String.valueOf(cluster.kubeadm().bindPort());
+        return Stream.of(
+                        derived("kube-apiserver", "secure-port", port),
+                        derived(Judgement.ETCD, "data-dir", cluster.etcd().dataDir()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Drift> derived(String pod, String flag, String defined) {
+        var has = applies() ? StaticPod.of(seen, pod).flags().getOrDefault(flag, defined) : defined;
+        if (has.replaceFirst("/+$", "").equals(defined.replaceFirst("/+$", ""))
+                || fleet.answering(fleet.cluster().masters()).stream()
+                        .noneMatch(it -> defined.equals(
+                                StaticPod.of(fleet.seen(it), pod).flags().get(flag)))) {
+            return Optional.empty();
+        }
+        var path = Apiservers.manifest(pod).path();
+        // Only a person knows which directory has the member's newest data.
+        var remedy = pod.equals(Judgement.ETCD)
+                ? Remedies.manual("give the flag the definition's value, with the member's data in that directory")
+                        .on(seen.host())
+                : new PutBack(path, seen, fleet).ofBroken("give the flag the definition's value", LostFiles.APPLY);
+        var what = "has another --" + flag + " than the definition and other masters";
+        return Optional.of(new Drift(path, Drift.Kind.BROKEN, what, remedy));
+    }
+
     /** If masters have exchanged their addresses, no file is wrong. */
     private boolean hasMoved(Host master) {
         return fleet.answers(master)

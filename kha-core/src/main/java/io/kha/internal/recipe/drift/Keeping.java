@@ -10,10 +10,13 @@ import io.kha.internal.checks.KubeletFieldsCheck;
 import io.kha.internal.checks.OwnAddresses;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcd.EtcdFlagsKnown;
 import io.kha.internal.recipe.host.FlagFiles;
 import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.upgrade.StaticPolicies;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeletState;
@@ -21,10 +24,12 @@ import io.kha.internal.step.Fleet;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
+import io.kha.step.Decision;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -93,7 +98,9 @@ final class Keeping {
                                 flag -> Optional.ofNullable(flag.equals(edit.key()) ? edit.value() : defined.get(flag)))
                         .isPresent()) {
             why = "this directory of a running kubelet must not change";
-        } else if (!edit.isOfKubelet() && !allHaveIt && failsOnAll(owners, edit, fleet)) {
+        } else if (edit.keptBy().get().has(Judgement.ETCD) && EtcdFlagsKnown.refuses(edit.key(), cluster)) {
+            why = "the etcd of Kubernetes " + cluster.kubernetes() + " does not start with it";
+        } else if (!allHaveIt && failsOnAll(owners, edit, fleet)) {
             why = "the component does not run on " + Lists.few(owners) + ", and might not start elsewhere either";
         }
         return Optional.of(why).filter(it -> !it.isEmpty()).map(Keeping::because);
@@ -103,7 +110,11 @@ final class Keeping {
         return !owners.isEmpty()
                 && owners.stream()
                         .map(name -> fleet.advisory().seen(fleet.cluster().host(name)))
-                        .allMatch(seen -> Known.orElse(() -> RunningFlags.failsAlone(edit.path(), seen), false));
+                        .allMatch(seen -> Known.orElse(
+                                () -> edit.isOfKubelet()
+                                        ? !seen.unit(Names.KUBELET).isActive()
+                                        : RunningFlags.failsAlone(edit.path(), seen),
+                                false));
     }
 
     private static String because(String why) {
@@ -165,6 +176,7 @@ final class Keeping {
                         .filter(it -> it.isError() || !onlyErrors)
                         .map(Diagnostic::headline)
                         .findFirst()
+                        .or(() -> ofPolicies(cluster))
                         .or(() -> FlagFiles.lackedWith(cluster, fleet.advisory()));
             } catch (InvalidClusterException e) {
                 return e.problems().stream()
@@ -173,6 +185,15 @@ final class Keeping {
                         .findFirst();
             }
         });
+    }
+
+    private static Optional<String> ofPolicies(Cluster edited) {
+        return Where.nodes(edited).stream()
+                .flatMap(node -> StaticPolicies.refusal(node, edited.node(node)).stream())
+                .flatMap(it -> it instanceof Decision.Refused refused
+                        ? Stream.of(refused.why().headline())
+                        : Stream.empty())
+                .findFirst();
     }
 
     private static JsonNode settings(List<Edit> kept) {

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.EtcdQuestion;
 import io.kha.internal.recipe.etcdmember.EtcdVersions;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
@@ -140,6 +141,12 @@ public final class EtcdFlagsKnown extends NamedStep {
                                                                     .toArray(String[]::new))
                                                     : "a flanneld before 0.18 needs enable-v2: use etcd 3.5, or a later flanneld")));
         });
+    }
+
+    /** Whether a plan would refuse this flag of a stacked etcd. */
+    public static boolean refuses(String flag, Cluster cluster) {
+        return isGone(
+                flag, StackedEtcd.version(cluster).getMinor(), cluster.etcd().extraArgs(), true);
     }
 
     private static boolean isGone(String flag, int minor, Map<String, String> flags, boolean stacked) {

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Refuses the static policies for CPUs and memory with which no kubelet starts. */
-final class StaticPolicies {
+public final class StaticPolicies {
     private static final Pattern SOME_CPU = Pattern.compile("\\bcpu\\s*=\\s*[0.]*[1-9]");
 
     private StaticPolicies() {}
 
-    static Optional<Decision> refusal(Host host, NodeSettings node) {
+    public static Optional<Decision> refusal(Host host, NodeSettings node) {
         if (node.kubeletArgs().containsKey(PoolKubelet.DROP_INS)) {
             return Optional.empty(); // the user's own files may have what is missing
         }
