@@ -130,7 +130,7 @@ class KuredTest {
         install("reboots", "\"--ds-name\", \"reboots\", \"--lock-annotation=example.org/lock\", \"--concurrency=2\"");
         fleet.failAt(point -> runs(point, "set-control-plane"), Fault.exit(1, "broken"));
         try (var kha = Built.kha(fleet)) {
-            assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(RESTARTED)));
+            var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(RESTARTED)));
             assertEquals(2, lock().number("maxOwners"));
             var ttl = CLUSTER.maintenance().drainTimeout().plus(Duration.ofHours(1));
             assertEquals(
@@ -138,7 +138,7 @@ class KuredTest {
                     lock().at("locks").items().stream()
                             .map(it -> it.number("TTL"))
                             .toList());
-            kha.apply(kha.plan(RESTARTED)).orThrow();
+            kha.apply(failed.remaining()).orThrow();
             assertEquals(Doc.NOTHING, lock());
         }
     }

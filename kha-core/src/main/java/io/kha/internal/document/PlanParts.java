@@ -5,12 +5,14 @@ import io.kha.Diagnostic;
 import io.kha.Highlight;
 import io.kha.Loss;
 import io.kha.PlannedStep;
+import io.kha.internal.objects.KuredLock;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The content of a {@code Plan}, from which the engine assembles one. A plan never changes its parts, and hands out only copies. */
 public final class PlanParts {
@@ -61,7 +63,10 @@ public final class PlanParts {
         highlights = highlights.stream()
                 .filter(it -> steps.equals(this.steps) || (!steps.isEmpty() && OF_THE_DEFINITION.contains(it.kind())))
                 .toList();
-        this.problems = problems;
+        // The steps that remain have to take turns with kured too.
+        var kured = this.problems.stream()
+                .filter(it -> !steps.isEmpty() && it.where().equals(KuredLock.PLACE));
+        this.problems = Stream.concat(kured, problems.stream()).toList();
         this.steps = steps;
         this.executions = executions;
         saved = false;

@@ -1,6 +1,5 @@
 package io.kha.internal.engine;
 
-import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
@@ -60,14 +59,7 @@ final class KuredTurns {
         this.plan = plan;
         this.run = run;
         this.schedule = schedule;
-        announced = !announcement(plan).isEmpty();
-    }
-
-    /** The plan's warning about kured, which the rest of a plan has to keep. */
-    static List<Diagnostic> announcement(Plan plan) {
-        return plan.problems().stream()
-                .filter(it -> it.where().equals(KuredLock.PLACE))
-                .toList();
+        announced = plan.problems().stream().anyMatch(it -> it.where().equals(KuredLock.PLACE));
     }
 
     /** Whether a step has to wait for the lock before these operations. Its host is woken when it may go on. */
