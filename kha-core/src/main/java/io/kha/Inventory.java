@@ -1,5 +1,8 @@
 package io.kha;
 
+import java.util.function.Consumer;
+import java.util.function.BiFunction;
+import io.kha.internal.ansible.RefusedValues;
 import io.kha.internal.ansible.InventoryContent;
 import io.kha.internal.ansible.InventoryHost;
 import io.kha.internal.ansible.InventoryLogins;
@@ -93,7 +96,7 @@ public final class Inventory {
 
     /**
      * Makes a definition with the hosts of {@link #addTo}, their SSH settings, and these settings from kubespray's variables:
-     * the Kubernetes version, the subnets, the CNI plugin, the kube-proxy mode and the upstream DNS servers. A variable that would make
+     * the Kubernetes version, the subnets, the CNI plugin, the kube-proxy mode and the upstream DNS servers. A variable, label, taint or SSH setting that would make
      * the definition invalid is left out, with a warning.
      *
      * @param defaults gives all else. Its stacked etcd becomes an external one if the inventory's members are not the masters
@@ -102,14 +105,15 @@ public final class Inventory {
     public Conversion convert(Cluster defaults) {
         InvalidClusterException.throwIfInvalid("the inventory", roles.lackOfMasters(wording));
         var etcd = hasOwnEtcd() && defaults.etcd().isStacked() ? Etcd.external() : defaults.etcd();
+        BiFunction<InventoryRoles, Consumer<Cluster.Builder>, Cluster> build = (some, variables) -> defaults.with(c -> {
+            variables.accept(addTo(c.etcd(etcd)).pools(some.pools()).ssh(ssh -> InventoryLogins.into(ssh, some)));
+            c.build(wording); // reports errors in this inventory's wording
+        });
+        var refused = new RefusedValues(roles, some -> build.apply(some, _ -> {}));
+        var taken = refused.leftOut();
         var kubespray = new Kubespray(roles);
-        var cluster = kubespray.into(
-                defaults.network(),
-                variables -> defaults.with(c -> {
-                    variables.accept(addTo(c.etcd(etcd)).ssh(ssh -> InventoryLogins.into(ssh, roles)));
-                    c.build(wording); // reports errors in this inventory's wording
-                }));
-        var all = Lists.concat(warnings, kubespray.warnings(), roles.content().notTaken(Kubespray.VARIABLES, wording));
+        var cluster = kubespray.into(defaults.network(), variables -> build.apply(taken, variables));
+        var all = Lists.concat(warnings, refused.warnings(), kubespray.warnings(), roles.content().notTaken(Kubespray.VARIABLES, wording));
         return new Conversion(
                 new Cluster(cluster.draft, cluster.warnings(), Map.of(), cluster.wording(), cluster.sources.copy()),
                 roles.summary() + kubespray.summary(),

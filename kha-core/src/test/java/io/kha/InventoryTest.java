@@ -269,6 +269,37 @@ class InventoryTest {
     }
 
     @Test
+    void valuesThatADefinitionRefusesAreLeftOutWithAWarning() throws IOException {
+        var file = Files.writeString(folder.resolve("hosts.yaml"), """
+                kube_control_plane:
+                  hosts: {m1: {ansible_host: 10.0.0.11, ansible_port: 70000}}
+                  vars:
+                    node_labels: {node-role.kubernetes.io/control-plane: "", tier: core}
+                kube_node:
+                  hosts: {w1: {ansible_host: 10.0.0.21, ansible_user: "ops:x"}}
+                  vars:
+                    node_labels: {kubernetes.io/os: linux, zone: a b, disk: ssd}
+                    node_taints: ["gpu=true:NoSchedule", "gpu=false:NoSchedule", "gpu:Never"]
+                """);
+        var conversion = Inventory.read(file).convert(DEFAULTS);
+        var pools = conversion.cluster().pools();
+        assertEquals(
+                List.of(Map.of("tier", "core"), Map.of("disk", "ssd")),
+                pools.stream().map(pool -> pool.labels()).toList());
+        assertEquals("[gpu=true:NoSchedule]", pools.getLast().taints().toString());
+        says(
+                conversion.warnings(),
+                "control-plane=\" of node_labels is not imported",
+                "kha sets it itself",
+                "kubernetes.io/os",
+                "zone=a b",
+                "gpu=false",
+                "gpu:Never",
+                "of ansible_user is not imported",
+                "ansible_port");
+    }
+
+    @Test
     void kubespraysVariablesAreConverted_butNotAdded() throws IOException {
         var inventory = read(
                 "[masters]~10.244.0.1~[all:vars]~kube_version=v1.34.3~kube_network_plugin=cilium~cilium_version=v1.19.6"

@@ -1,5 +1,6 @@
 package io.kha.internal.ansible;
 
+import java.util.function.Predicate;
 import io.kha.Host;
 import io.kha.internal.util.Ip;
 import java.util.ArrayList;
@@ -43,6 +44,9 @@ public record InventoryHost(
             "node_labels",
             "node_taints");
 
+    /** From 1 to 65535. */
+    private static final String PORT = "0*([1-9]\\d{0,3}|[1-5]\\d{4}|6[0-4]\\d{3}|65[0-4]\\d\\d|655[0-2]\\d|6553[0-5])";
+
     static InventoryHost of(String written, Map<String, Node> variables, Limits limits) {
         var values = new Values(variables, new ArrayList<>(), limits);
         // Where both of Ansible's names for a setting are given, its ssh plugin takes the longer one.
@@ -58,7 +62,7 @@ public record InventoryHost(
                 ? Host.of(lower, address)
                 : Host.of(address);
         return new InventoryHost(
-                host.port(values.text("\\d{1,5}", "ansible_ssh_port", "ansible_port")
+                host.port(values.text(PORT, "ansible_ssh_port", "ansible_port")
                         .map(Integer::valueOf)
                         .orElse(22)),
                 Optional.of(login).filter(other -> !other.equalsIgnoreCase(address)),
@@ -69,6 +73,34 @@ public record InventoryHost(
                 values.taints(),
                 values.kubespray(),
                 List.copyOf(values.unreadable));
+    }
+
+    /** A value that a definition can do without, as the inventory has it. */
+    record Value(String variable, String text) {}
+
+    Stream<Value> values() {
+        return Stream.of(
+                        loginAddress.stream().map(it -> new Value("ansible_host", it)),
+                        user.stream().map(it -> new Value("ansible_user", it)),
+                        keyFile.stream().map(it -> new Value("ansible_ssh_private_key_file", it)),
+                        labels.entrySet().stream().map(it -> new Value("node_labels", it.toString())),
+                        taints.stream().map(it -> new Value("node_taints", it)))
+                .flatMap(each -> each);
+    }
+
+    /** This host with only some of its {@link #values}. */
+    InventoryHost keeping(Predicate<Value> kept) {
+        var fewer = new TreeMap<>(labels);
+        fewer.entrySet().removeIf(it -> !kept.test(new Value("node_labels", it.toString())));
+        return new InventoryHost(
+                host,
+                loginAddress.filter(it -> kept.test(new Value("ansible_host", it))),
+                user.filter(it -> kept.test(new Value("ansible_user", it))),
+                keyFile.filter(it -> kept.test(new Value("ansible_ssh_private_key_file", it))),
+                fewer,
+                taints.stream().filter(it -> kept.test(new Value("node_taints", it))).distinct().toList(),
+                kubespray,
+                unreadable);
     }
 
     private record Values(Map<String, Node> variables, List<String> unreadable, Limits limits) {

@@ -2,6 +2,7 @@ package io.kha.internal.ansible;
 
 import static io.kha.internal.ansible.InventoryContent.shown;
 
+import java.util.function.Predicate;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Pool;
@@ -34,6 +35,15 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
         var all = new TreeMap<>(named);
         all.put(role, groups);
         return new InventoryRoles(content, all);
+    }
+
+    InventoryRoles keeping(Predicate<InventoryHost.Value> kept) {
+        var hosts = new IdentityHashMap<InventoryHost, InventoryHost>();
+        var groups = new LinkedHashMap<>(content.groups());
+        groups.replaceAll((_, members) -> members.stream()
+                .map(each -> hosts.computeIfAbsent(each, it -> it.keeping(kept)))
+                .toList());
+        return new InventoryRoles(new InventoryContent(content.where(), groups, content.variables()), named);
     }
 
     public List<InventoryHost> masters() {
