@@ -99,6 +99,22 @@ class NodeSettingsImportedTest {
     }
 
     @Test
+    void theAddressOfNodeLocalDnsReachesNewHosts() {
+        byHand(built);
+        for (var host : List.of(master, worker)) {
+            var others = host.text(FIELDS).replaceAll("(?m)^clusterDNS:.*\n( *- .*\n)*", "");
+            host.write(FIELDS, others + "clusterDNS:\n- 169.254.20.10\n");
+            host.addAddress("169.254.20.10");
+        }
+        var found = kha.adopt(M1);
+        assertEquals(List.of("169.254.20.10"), found.kubeadm().kubelet().get("clusterDNS"));
+        omits(found.warnings(), "clusterDNS");
+        omits(ids(apply(found)), "settings/kubelet");
+        apply(found.with(c -> c.programs(built.programs()).workers(W1, W2)));
+        says(fleet.host("w2").text(FIELDS), "169.254.20.10");
+    }
+
+    @Test
     void sharedSettingsReachNewHostsAndCanBeChanged() {
         byHand(built.with(c -> c.images(i -> i.repository("registry.lan/k8s"))));
         for (var host : List.of(master, worker)) {

@@ -21,7 +21,7 @@ public final class FoundNodes {
     public static Cluster added(Cluster found, List<NodeFiles> nodes) {
         var cluster = found;
         if (nodes.size() == found.masters().size() + found.workers().size()) { // a silent node may have other fields
-            var fields = fields(nodes);
+            var fields = fields(found, nodes);
             cluster = ifValid(
                             cluster,
                             c -> c.kubeadm(
@@ -58,8 +58,9 @@ public final class FoundNodes {
     }
 
     /** The fields that all these kubelets have in their files, and that suit a further one. */
-    private static Map<String, Object> fields(List<NodeFiles> nodes) {
+    private static Map<String, Object> fields(Cluster found, List<NodeFiles> nodes) {
         var fields = shared(nodes, node -> Given.tree("kubelet", node.kubeletFields()));
+        var dns = fields.get("clusterDNS");
         fields.entrySet()
                 .removeIf(field -> KubeletFields.isCommon(field.getKey())
                         || FoundPools.OF_JOIN.contains(field.getKey())
@@ -69,6 +70,12 @@ public final class FoundNodes {
                                 field.getKey(),
                                 field.getValue(),
                                 nodes.getFirst().seen()));
+        // NodeLocal DNS has the same address on every node, although each node has that address as its own.
+        if (dns instanceof List<?> servers
+                && !servers.equals(List.of(found.clusterDns()))
+                && !servers.contains(nodes.getFirst().seen().host().address())) {
+            fields.put("clusterDNS", servers);
+        }
         return fields;
     }
 
