@@ -39,4 +39,4 @@ not stopped on the layout of init, which lacks them:
    kubeadm/etcd-servers-stored, leaving/routes, leaving/vip, runtime/docker-proxy, upgrade/runtime]
 not stopped, as no operation has their settings:
   [charts/helm, charts/helm-removed, encryption/keys, host/originals, leaving/firewall, pki/linked, runtime/access,
-   runtime/settings]
+   runtime/settings, settings/issuer]

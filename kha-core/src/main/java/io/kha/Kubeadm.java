@@ -1,5 +1,7 @@
 package io.kha;
 
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.nodes.ControlPlanePaths;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
@@ -45,6 +47,7 @@ public final class Kubeadm extends Setting {
 
     private List<String> ignorePreflight = List.of();
     private List<String> certSans = List.of();
+    private List<String> stopAccepting = List.of();
     private int bindPort = 6443;
     private Optional<Duration> timeout = Optional.empty();
     private String certificatesDir = "";
@@ -124,6 +127,27 @@ public final class Kubeadm extends Setting {
      */
     public Kubeadm extraArgs(Component component, Map<String, String> args) {
         return flags(component, Given.sortedPlus("extraArgs", extraArgs(component), args));
+    }
+
+    /**
+     * Sets a flag of a control plane component that is given once for each value, in this order, such as {@code oidc-required-claim}.
+     * The values of a flag that takes a list with commas, such as {@code enable-admission-plugins}, become that list. With kubeadm, other
+     * flags can repeat from Kubernetes 1.22 on.
+     */
+    public Kubeadm extraArg(Component component, String name, String first, String... more) {
+        var values = Lists.concat(List.of(Objects.requireNonNull(first, "first")), Given.list("more", more));
+        return extraArgs(component, Map.of(Objects.requireNonNull(name, "name"), FlagValues.join(name, values)));
+    }
+
+    /**
+     * Lets the API servers stop accepting credentials that may be in use: the tokens of a former service account issuer, an audience that
+     * leaves {@code api-audiences}, or the keys and CAs in a file that {@code service-account-key-file} or {@code client-ca-file} no
+     * longer names. Otherwise a former issuer stays accepted, and the other changes are refused.
+     *
+     * @param values issuers, audiences and paths, as the flags have them
+     */
+    public Kubeadm stopAccepting(String... values) {
+        return with(this, v -> v.stopAccepting = Given.list("stopAccepting", values));
     }
 
     /** Removes these flags of a component. */
@@ -354,7 +378,21 @@ public final class Kubeadm extends Setting {
         return bindPort;
     }
 
-    /** Further flags of a component. The default is none. */
+    /** The issuers, audiences and files that the API servers may stop accepting. The default is none. */
+    public List<String> stopAccepting() {
+        return stopAccepting;
+    }
+
+    /** The values of a component's flag, one for each time that it is given. The default is none. */
+    public List<String> extraArg(Component component, String name) {
+        var joined = extraArgs(component).get(name);
+        return joined == null ? List.of() : FlagValues.split(joined);
+    }
+
+    /**
+     * Further flags of a component. The default is none. The values of a repeated flag are joined by U+001F, which
+     * {@link #extraArgs(Component, Map)} takes back; {@link #extraArg(Component, String)} has them as a list.
+     */
     public Map<String, String> extraArgs(Component component) {
         return extraArgs.getOrDefault(Objects.requireNonNull(component, "component"), Map.of());
     }

@@ -125,7 +125,7 @@ class HostileTextTest {
                         + " Builder.kubernetes, Builder.leaving, Builder.masters, Builder.outForRepair, Builder.retire, Builder.serviceSubnet, Builder.takeOutForRepair, Builder.workers, Cni.backend,"
                         + " Cni.image, Cni.pluginImage, Cni.podSubnet, Cni.policyImage, Dns.upstream, Downloads.mirror, Downloads.user, Etcd.dataDir, Etcd.image, Etcd.members, Hardening.exempt, Hardening.podSecurity,"
                         + " Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir,"
-                        + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Kubeadm.schedulerConfig, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image,"
+                        + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Kubeadm.schedulerConfig, Kubeadm.stopAccepting, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image,"
                         + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.usernameClaim, Oidc.usernamePrefix, SnapshotTimer.folder, SshLogin.address, SshLogin.jump, SshLogin.user, Vip.on]",
                 names.toString());
     }

@@ -65,6 +65,15 @@ class RecordedNodePlansTest extends WithRecordedPlans {
     }
 
     @Test
+    void newIssuer() {
+        running(_ -> {});
+        record(
+                "a new issuer",
+                planWith(c -> c.kubeadm(k ->
+                        k.extraArg(Kubeadm.Component.APISERVER, "service-account-issuer", "https://id.example.org"))));
+    }
+
+    @Test
     void notedSettings() {
         running(_ -> {});
         given(c -> c.kubeadm(k -> k.encryptionKeys(KEY).kubelet(Map.of("maxPods", 50))));

@@ -124,7 +124,8 @@ public final class FoundDefinition {
 
     /** The ConfigMap may say where to listen with the address of the master that wrote it. */
     private static Map<String, String> flags(FoundCluster found, String program) {
-        var flags = KubeadmSettings.arguments(found.section(program).path("extraArgs"));
+        var given = found.section(program).path("extraArgs");
+        var flags = program.equals("etcd") ? KubeadmSettings.lastArguments(given) : KubeadmSettings.arguments(given);
         if (new Release(Version.parse(found.version())).takesPatches()) {
             found.hosts(true).forEach(host -> flags.replaceAll((flag, value) -> OwnUrls.portable(flag, value, host)));
         }

@@ -3,6 +3,9 @@ package io.kha.internal.adoption;
 import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.findTexts;
 
+import java.util.Optional;
+import io.kha.internal.render.AccountIssuers;
+import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
@@ -44,12 +47,12 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
         var flags = new TreeMap<>(
                 component == null
                         ? ProtectiveValues.etcd(cluster)
-                        : cluster.kubeadm().extraArgs(component));
+                        : AccountIssuers.extraArgs(cluster, component));
         for (var node : nodes) {
             flags.entrySet()
                     .removeIf(it -> !StaticPod.of(node, program)
-                            .values(it.getKey())
-                            .equals(List.of(OwnUrls.on(node.host(), it.getValue()))));
+                            .value(it.getKey())
+                            .equals(Optional.of(OwnUrls.on(node.host(), it.getValue()))));
         }
         return OwnUrls.common(flags);
     }
@@ -125,11 +128,11 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
                 return;
             }
             if (asText(stored.path("apiVersion")).matches(".*/v1beta[123]")) {
-                stored.withObject(path + "/extraArgs").put(flag, value);
+                stored.withObject(path + "/extraArgs").put(flag, FlagValues.split(value).getFirst());
             } else {
                 var list = stored.withArray(path + "/extraArgs");
                 list.removeIf(it -> asText(it.path("name")).equals(flag));
-                list.addObject().put("name", flag).put("value", value);
+                FlagValues.split(value).forEach(each -> list.addObject().put("name", flag).put("value", each));
             }
         });
         for (var volume : volumes(program)) {

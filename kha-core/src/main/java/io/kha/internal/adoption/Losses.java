@@ -126,13 +126,11 @@ public final class Losses {
         if (!found.name().equals(cluster.name())) {
             lost.add("clusterName");
         }
-        for (var program : found.programs()) {
-            var flags = findTexts(found.section(program).path("extraArgs"), "name");
-            flags.stream()
-                    .filter(flag -> Collections.frequency(flags, flag) > 1)
-                    .distinct()
-                    .forEach(flag -> lost.add("all but the last --" + flag + " of " + program));
-        }
+        var flags = findTexts(found.section("etcd").path("extraArgs"), "name");
+        flags.stream()
+                .filter(flag -> Collections.frequency(flags, flag) > 1)
+                .distinct()
+                .forEach(flag -> lost.add("all but the last --" + flag + " of etcd"));
         warn(
                 "kubeadm-config",
                 Diagnostics.of("these settings are not in the definition")

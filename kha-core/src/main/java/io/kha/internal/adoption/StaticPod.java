@@ -2,6 +2,7 @@ package io.kha.internal.adoption;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.util.FlagValues;
 import io.kha.Kubeadm.Volume;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OwnUrls;
@@ -144,6 +145,13 @@ public record StaticPod(String program, JsonNode spec) {
                 : all;
     }
 
+    /** What a flag's values come to, in the form of {@link FlagValues}; empty if the pod lacks the flag. */
+    public Optional<String> value(String flag) {
+        return Optional.of(values(flag))
+                .filter(values -> !values.isEmpty())
+                .map(values -> program.equals("etcd") ? String.join(" ", values) : FlagValues.inEffect(flag, values));
+    }
+
     /** The flags, volumes, variables, resources, probes, further containers and further fields. */
     public SettingValues settings(String certificatesDir) {
         var values = new TreeMap<String, String>();
@@ -153,7 +161,8 @@ public record StaticPod(String program, JsonNode spec) {
                     .filter(value -> !KubeadmsOwn.has(
                             program, flag + "=" + value.replace(certificatesDir + "/", PkiFiles.FOLDER)))
                     .toList();
-            values.put("--" + flag, chosen.isEmpty() ? last : String.join(" ", chosen));
+            // A patch repeats etcd's URLs after kubeadm's own.
+            values.put("--" + flag, chosen.isEmpty() ? last : program.equals("etcd") ? String.join(" ", chosen) : value(flag).orElse(last));
             if (chosen.isEmpty()) {
                 own.add("--" + flag);
             }

@@ -3,6 +3,7 @@ package io.kha.internal.checks;
 import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.findTexts;
 
+import io.kha.internal.render.AccountIssuers;
 import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
 import io.kha.internal.model.Draft;
@@ -216,9 +217,8 @@ final class AuthenticationCheck implements Check {
 
     private static void issuer(String where, String url, Draft draft, Findings findings) {
         https(where, url, findings);
-        if (url.equals(draft.kubeadm()
-                .extraArgs(Component.APISERVER)
-                .getOrDefault("service-account-issuer", "https://kubernetes.default.svc." + draft.dnsDomain()))) {
+        var own = draft.kubeadm().extraArg(Component.APISERVER, AccountIssuers.FLAG);
+        if (own.isEmpty() ? url.equals("https://kubernetes.default.svc." + draft.dnsDomain()) : own.contains(url)) {
             findings.error(where, "this is the issuer of the cluster's service accounts", "give another issuer");
         }
     }

@@ -1,5 +1,6 @@
 package io.kha.internal.checks;
 
+import io.kha.internal.util.FlagValues;
 import io.kha.ConfigFile;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
@@ -148,7 +149,7 @@ final class FilesCheck implements Check {
         });
         draft.kubeadm()
                 .extraArgs(program)
-                .forEach((flag, value) -> Stream.of(value.split("[,:]"))
+                .forEach((flag, value) -> FlagValues.parts(value)
                         .filter(path -> ControlPlaneFiles.PROGRAMS.stream()
                                 .anyMatch(other -> path.startsWith(ControlPlaneFiles.seenAt(other) + "/")))
                         .filter(_ -> !files.isEmpty()

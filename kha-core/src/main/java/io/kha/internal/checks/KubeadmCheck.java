@@ -1,5 +1,9 @@
 package io.kha.internal.checks;
 
+import java.util.Set;
+import java.util.TreeMap;
+import io.kha.internal.render.AccountIssuers;
+import io.kha.internal.util.FlagValues;
 import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.KubeProxyFlags;
@@ -83,8 +87,21 @@ final class KubeadmCheck implements Check {
         findings.port("kubeadm.bindPort", kubeadm.bindPort());
         kubeadm.certificatesDir().ifPresent(folder -> certificatesDir(folder, draft, findings));
         for (var component : Kubeadm.Component.values()) {
-            findings.flags(
-                    "kubeadm.extraArgs." + component.name().toLowerCase(Locale.ROOT), kubeadm.extraArgs(component));
+            var flags = new TreeMap<>(kubeadm.extraArgs(component));
+                FlagValues.repeated(flags).forEach((name, values) -> {
+                    flags.put(name, String.join(",", values));
+                    repeated(component, name, values, draft, findings);
+                });
+            findings.flags("kubeadm.extraArgs." + component.name().toLowerCase(Locale.ROOT), flags);
+        }
+        for (var value : kubeadm.stopAccepting()) {
+            findings.text("kubeadm.stopAccepting", value);
+            if (kubeadm.extraArg(Kubeadm.Component.APISERVER, AccountIssuers.FLAG).contains(value)) {
+                findings.error(
+                        "kubeadm.stopAccepting",
+                        Shown.quoted(value) + " is also in the flag " + AccountIssuers.FLAG,
+                        "keep it in only one of the two");
+            }
         }
         draft.version().map(Release::new).ifPresent(release -> ofRelease(release, draft, findings));
         kubelet("kubeadm.kubelet", kubeadm.kubelet(), findings);
@@ -170,6 +187,19 @@ final class KubeadmCheck implements Check {
             }
         } else {
             findings.text(where, node.toString());
+        }
+    }
+
+    private static void repeated(
+            Kubeadm.Component component, String name, List<String> values, Draft draft, Findings findings) {
+        var where = "kubeadm.extraArgs." + OwnAddresses.key(component) + "." + Shown.plain(name);
+        var old = draft.version().filter(version -> !version.atLeast(1, 22)).isPresent();
+        if (component == Kubeadm.Component.KUBELET || FlagValues.isSingle(name)) {
+            findings.error(where, "the flag takes one value", "give one value, not a list");
+        } else if (old && (draft.binaries() == null || name.equals(AccountIssuers.FLAG))) {
+            findings.error(where, "the flag can be repeated from Kubernetes 1.22 on", "give one value, not a list");
+        } else if (values.contains("") || Set.copyOf(values).size() < values.size()) {
+            findings.error(where, "the list has an empty value, or a value twice", "give each value once");
         }
     }
 }

@@ -23,7 +23,7 @@ final class EditScope {
     private static final Map<String, Pattern> SECTIONS = Map.of(
             "kube-apiserver",
                     section(PER_PROGRAM
-                            + "apiserver|kubeadm\\.(certSans|bindPort|auditPolicy|oidc|encryptSecrets|encryptionKeys"
+                            + "apiserver|kubeadm\\.(certSans|stopAccepting|bindPort|auditPolicy|oidc|encryptSecrets|encryptionKeys"
                             + "|authenticationConfig|admissionConfig|apiserverProxy)"),
             "kube-controller-manager", section(PER_PROGRAM + "controllerManager"),
             "kube-scheduler", section(PER_PROGRAM + "scheduler|kubeadm\\.schedulerConfig"),

@@ -57,6 +57,13 @@ final class KubeadmSettings {
                     kubeadm -> copied(kubeadm, Kubeadm.defaults()),
                     (kubeadm, args) -> copied(args, kubeadm))
             .key(
+                    "stopAccepting",
+                    "[https://kubernetes.default.svc.cluster.local]",
+                    "Former service account issuers, API audiences, and files of service account keys or client CAs that the API servers may stop accepting. Clients that still use them lose the API.",
+                    new ListCodec<>(TEXT),
+                    Kubeadm::stopAccepting,
+                    (kubeadm, values) -> kubeadm.stopAccepting(values.toArray(String[]::new)))
+            .key(
                     "extraVolumes",
                     "{apiserver: [{hostPath: /etc/oidc, mountPath: /etc/oidc}]}",
                     "Additional files and directories of the masters to mount into the control plane's static pods.",
@@ -164,8 +171,10 @@ final class KubeadmSettings {
         return section.key(
                 name,
                 "{v: 4}",
-                "Additional flags for this component.",
-                MapCodec.FLAGS,
+                component == Component.KUBELET
+                        ? "Additional flags for this component."
+                        : "Additional flags for this component. A list repeats its flag, once for each value.",
+                component == Component.KUBELET ? MapCodec.FLAGS : new FlagsCodec(),
                 kubeadm -> kubeadm.extraArgs(component),
                 (kubeadm, args) -> kubeadm.extraArgs(component, args));
     }

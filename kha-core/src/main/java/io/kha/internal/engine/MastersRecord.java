@@ -1,5 +1,10 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.render.Patches;
+import java.util.stream.Collectors;
+import java.util.HashMap;
+import io.kha.internal.render.AccountIssuers;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.BuiltWith;
@@ -36,24 +41,31 @@ final class MastersRecord {
     private static final List<Read<?>> READS = Stream.<Read<?>>concat(Stream.of(RECORD, KEY, CONFIG), IN_USE.stream())
             .toList();
 
+    private static final List<Read.File> ISSUERS = Lists.with(
+            AccountIssuers.SOURCES.stream().map(Read::text).toList(), Read.file(AccountIssuers.CHANGING));
+
     private final Map<Host, BuiltWith> inUse = new LinkedHashMap<>();
 
     /** None is ever dropped, so that a file keeps its name while a restore wipes the masters. */
     private final Set<String> names = new HashSet<>();
 
+    /** Each state of the files that tell a master's issuers. None is dropped, for the same reason. */
+    private final Map<Host, Set<Map<String, String>>> issuerFiles = new HashMap<>();
+
     private Optional<BuiltWith> backup = Optional.empty();
     private @Nullable Cluster definition;
     private @Nullable Cluster built;
+    private boolean stale;
 
     /** What each master is asked. */
     static List<Read<?>> reads(Cluster cluster) {
-        return Lists.concat(READS, ContentNames.reads(cluster));
+        return Lists.concat(READS, ISSUERS, ContentNames.reads(cluster));
     }
 
     /** Counts a backup that is being restored like a master. Its key replaces theirs. */
     void restoring(Optional<BuiltWith> restored) {
         backup = restored;
-        built = null;
+        stale = true;
     }
 
     void answered(Host host, Facts facts) {
@@ -74,15 +86,23 @@ final class MastersRecord {
                 .flatMap(read -> Stream.ofNullable(file(host, read, facts).text()))
                 .flatMap(ContentNames::in)
                 .toList());
+        if (inUse.containsKey(host) && ISSUERS.stream().allMatch(read -> facts.find(host, read) != null)) {
+            var texts = ISSUERS.stream()
+                    .filter(read -> file(host, read, facts).exists())
+                    .collect(Collectors.toMap(
+                            Read.File::path, read -> Objects.requireNonNullElse(file(host, read, facts).text(), "")));
+            more |= issuerFiles.computeIfAbsent(host, _ -> new HashSet<>()).add(texts);
+        }
         if (more || !Objects.equals(before, inUse.get(host))) {
-            built = null;
+            stale = true;
         }
     }
 
     /** Forgets a host, so that another cluster's master gives this one neither its key nor its defaults. */
     void leaveOut(Host host) {
+        issuerFiles.remove(host);
         if (inUse.remove(host) != null) {
-            built = null;
+            stale = true;
         }
     }
 
@@ -93,20 +113,34 @@ final class MastersRecord {
     /** The definition with what its masters have shown. It is the same object until they show something else. */
     @SuppressWarnings("ReferenceEquality") // comparing whole definitions at every call would be slow
     Cluster on(Cluster cluster) {
-        if (built == null || cluster != definition) {
+        var same = cluster == definition;
+        if (built == null || stale || !same) {
             var all = Stream.concat(backup.stream(), inUse.values().stream())
                     .reduce(BuiltWith::and)
                     .orElse(SafeDefault.ALL);
             var keys = backup.map(BuiltWith::keys).filter(it -> !it.isEmpty()).orElse(all.keys());
             definition = cluster;
-            built = ClusterParts.asBuilt(cluster, new BuiltWith(all.defaults(), keys, all.names()).withNames(names));
+            var found = new BuiltWith(all.defaults(), keys, all.names(), formerIssuers(all, cluster)).withNames(names);
+            built = built != null && same && found.equals(ClusterParts.builtWith(built)) ? built : ClusterParts.asBuilt(cluster, found);
+            stale = false;
         }
         return built;
     }
 
+    private List<String> formerIssuers(BuiltWith known, Cluster cluster) {
+        var given = issuerFiles.values().stream()
+                .flatMap(Set::stream)
+                .flatMap(texts -> AccountIssuers.given(
+                        path -> texts.getOrDefault(path, ""), texts.containsKey(AccountIssuers.CHANGING), cluster)
+                        .stream());
+        return Stream.concat(known.issuers().stream(), given)
+                .filter(issuer -> !AccountIssuers.defined(cluster).contains(issuer))
+                .toList();
+    }
+
     /**
-     * Steps and checks announce their reads for the definition alone. Returns them with the earlier names that paths have kept, or none
-     * if there is no such path.
+     * Steps and checks announce their reads for the definition alone. Returns them with the earlier names that paths have kept, and
+     * the reads of the patches that former issuers need.
      */
     List<Read<?>> underKeptNames(Collection<Read<?>> announced) {
         var kept = definition == null ? Map.<String, String>of() : ContentNames.kept(on(definition));
@@ -116,15 +150,20 @@ final class MastersRecord {
             }
             return text;
         };
-        return kept.isEmpty()
+        List<Read<?>> patches = definition == null || !announced.contains(RECORD) || ClusterParts.builtWith(on(definition)).issuers().isEmpty()
                 ? List.of()
-                : announced.stream()
+                : Lists.with(
+                        Patches.files(on(definition)).keySet().stream().<Read<?>>map(Read::text).toList(),
+                        Read.text(ControlPlaneFiles.NOTE));
+        return kept.isEmpty()
+                ? patches
+                : Stream.concat(patches.stream(), announced.stream()
                         .<Read<?>>map(read -> switch (read) {
                             case Read.File(var path, var depth) -> new Read.File(rename.apply(path), depth);
                             case Read.Command(var argv, var timeout, var passing) ->
                                 new Read.Command(argv.stream().map(rename).toList(), timeout, passing);
                             default -> read;
-                        })
+                        }))
                         .toList();
     }
 }

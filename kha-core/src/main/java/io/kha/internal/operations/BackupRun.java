@@ -255,7 +255,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             again |= BackupContents.furtherRead(fleet.seen(master), cluster)
                     .map(wanted.apply(master)::add)
                     .isPresent();
-            if (!ContentNames.kept(fleet.cluster()).isEmpty()) {
+            if (!BackupContents.definedFiles(fleet.cluster()).equals(BackupContents.definedFiles(cluster))) {
                 again |= wanted.apply(master).addAll(BackupContents.definedFiles(fleet.cluster()));
             }
         }

@@ -1,5 +1,6 @@
 package io.kha.internal.operations;
 
+import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Diagnostic;
@@ -91,7 +92,7 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
             }
             flags.keySet().removeIf(flag -> flag.matches("(audit-)?log-(path|file)"));
             var paths = flags.values().stream()
-                    .flatMap(value -> Stream.of(value.split("[,:]", -1)))
+                    .flatMap(FlagValues::parts)
                     .collect(Collectors.toCollection(ArrayList::new));
             var asked = new HashSet<>(cluster.system().files().keySet());
             for (int i = 0; i < paths.size(); i++) {

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.recipe.settings.IssuerAccepted;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
@@ -183,7 +184,7 @@ public final class StandardRecipe {
 
     private record Endpoint(Done vip, Done proxies) {}
 
-    private record Started(Done init, Done controlPlaneUnits, Done nodeUnits) {}
+    private record Started(Done init, Done issuer, Done controlPlaneUnits, Done nodeUnits) {}
 
     /** After {@code controlPlane} hosts can join; after {@code nodes} those that were there are as defined. */
     private record Changed(
@@ -372,10 +373,11 @@ public final class StandardRecipe {
         var init = steps.on(KUBEADM_MASTERS, new KubeadmInit()).after(etcd.writable(), endpoint.vip());
         steps.on(BINARIES_NODES, new SettingsKept()).after(etcd.writable(), endpoint.vip());
         steps.on(BINARIES_NODES, new KubeconfigsWritten());
-        var runs = steps.on(BINARIES_MASTERS, new UnitsStarted(StepId.BINARIES_CONTROL_PLANE, "the control plane runs", UnitProgram.CONTROL_PLANE));
+        var issuer = steps.oneAtATime(IssuerAccepted::masters, new IssuerAccepted());
+        var runs = steps.on(BINARIES_MASTERS, new UnitsStarted(StepId.BINARIES_CONTROL_PLANE, "the control plane runs", UnitProgram.CONTROL_PLANE)).after(issuer);
         var set = steps.oneAtATime(BINARIES_MASTERS, new UnitsRestarted(StepId.BINARIES_CONTROL_PLANE_SET, "the control plane has its settings", UnitProgram.CONTROL_PLANE)).after(runs);
         var nodes = steps.on(BINARIES_NODES, new UnitsStarted(StepId.BINARIES_NODE, "the kubelet and kube-proxy run", UnitProgram.NODE)).after(runs, set);
-        return new Started(init, set, nodes);
+        return new Started(init, issuer, set, nodes);
     }
 
     /** Changes of the nodes that exist, each on all hosts before the next. */
@@ -390,7 +392,7 @@ public final class StandardRecipe {
         var repair = turn.on(RepairDrained::masters, new RepairDrained()).rolling(paced);
         var set = Done.all(
                 turn.oneAtATime(ServingCertificate::nodes, new KubeletServes()),
-                turn.oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()),
+                turn.oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()).after(started.issuer()),
                 turn.oneAtATime(SettingNotes.on(NODES), new EndpointMoved()),
                 turn.on(KubeletMoved::nodes, new KubeletMoved()),
                 turn.on(DrainingStep::hosts, Drains.KUBELET_STATE).rolling(paced),

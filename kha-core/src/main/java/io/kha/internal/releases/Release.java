@@ -99,6 +99,14 @@ public record Release(Version version) {
         return since(31);
     }
 
+    /**
+     * Whether a strategic patch can delete words of a container's command. kubeadm can from 1.28 on, and before that would replace the
+     * whole command. A node may still have the previous release's kubeadm during an upgrade.
+     */
+    public boolean patchesDeleteArguments() {
+        return since(29);
+    }
+
     /** Whether kubeadm's documents name the preflight checks to ignore. */
     public boolean documentsNamePreflight() {
         return since(15);

@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
@@ -26,7 +27,7 @@ public final class Extras {
 
     private Extras() {}
 
-    static Map<String, String> flags(Cluster cluster, Component component) {
+    public static Map<String, String> flags(Cluster cluster, Component component) {
         var flags = new TreeMap<>(ControlPlaneFiles.flags(cluster, component));
         if (component == Component.APISERVER) {
             flags.putAll(AuditLog.flags(cluster));
@@ -37,7 +38,7 @@ public final class Extras {
                 flags.put(EncryptionConfig.FLAG, EncryptionConfig.PATH);
             }
         }
-        flags.putAll(OwnUrls.common(cluster.kubeadm().extraArgs(component)));
+        flags.putAll(OwnUrls.common(AccountIssuers.extraArgs(cluster, component)));
         AdmissionPlugins.enabled(flags).ifPresent(all -> flags.put(AdmissionPlugins.ENABLE, all));
         flags.replaceAll((_, value) -> ControlPlaneFiles.resolved(value, cluster, component));
         return flags;
@@ -93,7 +94,7 @@ public final class Extras {
     private static List<Volume> inEtcPki(Cluster cluster, Component component) {
         var mounted = givenAndKubeadms(cluster, component);
         return cluster.kubeadm().extraArgs(component).values().stream()
-                .flatMap(value -> Stream.of(value.split("[,:]", -1)))
+                .flatMap(FlagValues::parts)
                 .filter(path -> path.startsWith("/etc/pki/")
                         && component != Component.SCHEDULER
                         && HostFileReaders.onHost(path, mounted).isEmpty())

@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Host;
@@ -63,6 +64,6 @@ public final class HostFileReaders {
                 .anyMatch(volume -> (path + "/").startsWith(volume.hostPath().replaceFirst("/*$", "/")));
         return mounted
                 || values.anyMatch(
-                        value -> List.of(value.toString().split("[,:]")).contains(path));
+                        value -> FlagValues.parts(value.toString()).anyMatch(path::equals));
     }
 }

@@ -1,5 +1,7 @@
 package io.kha.internal.render;
 
+import java.util.LinkedHashMap;
+import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.internal.releases.Release;
 import java.util.Map;
@@ -16,16 +18,16 @@ record KubeadmApi(Release release) {
         return Tree.of("kubeadm.k8s.io/" + (own.startsWith("v1alpha") ? "v1beta1" : own), kind);
     }
 
-    /** Extra flags in the form of this version. */
+    /** Extra flags in the form of this version. A map has only the first value of a flag; see {@link RepeatedFlags}. */
     Object extraArgs(Map<String, String> args) {
         if (!release.listsFlags()) {
-            return args;
+            var first = new LinkedHashMap<>(args);
+            first.replaceAll((_, joined) -> FlagValues.split(joined).getFirst());
+            return first;
         }
         return args.entrySet().stream()
-                .map(e -> new Tree()
-                        .set("name", e.getKey())
-                        .set("value", e.getValue())
-                        .fields())
+                .flatMap(flag -> FlagValues.split(flag.getValue()).stream()
+                        .map(value -> new Tree().set("name", flag.getKey()).set("value", value).fields()))
                 .toList();
     }
 }

@@ -2,6 +2,9 @@ package io.kha.internal.render;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import java.util.function.BiConsumer;
+import java.util.ArrayList;
+import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
@@ -198,10 +201,10 @@ public final class KubeadmSettings {
         if (document == null || !(document.at("/etcd/local") instanceof ObjectNode local)) {
             return Optional.empty();
         }
-        var flags = arguments(local.path("extraArgs"));
+        var flags = lastArguments(local.path("extraArgs"));
         flags.keySet().removeAll(dropped);
         flags.putAll(wanted);
-        if (flags.equals(arguments(local.path("extraArgs")))) {
+        if (flags.equals(lastArguments(local.path("extraArgs")))) {
             return Optional.empty();
         }
         if (asText(document.path("apiVersion")).matches(".*/v1beta[123]")) {
@@ -241,13 +244,30 @@ public final class KubeadmSettings {
                 .toList();
     }
 
-    /** Extra flags by name, from the form of any version of kubeadm. Of repeated flags the last counts. */
+    /** Extra flags by name, from a definition or from the form of any version of kubeadm. See {@link FlagValues} for repeated ones. */
     public static Map<String, String> arguments(JsonNode flags) {
         var named = new TreeMap<String, String>();
+        values(flags).forEach((name, values) -> named.put(name, FlagValues.inEffect(name, values)));
+        return named;
+    }
+
+    /** The same for etcd, for which only the last value of a flag is kept. */
+    public static Map<String, String> lastArguments(JsonNode flags) {
+        var named = new TreeMap<String, String>();
+        values(flags).forEach((name, values) -> named.put(name, values.getLast()));
+        return named;
+    }
+
+    private static Map<String, List<String>> values(JsonNode flags) {
+        var named = new TreeMap<String, List<String>>();
+        BiConsumer<String, JsonNode> add = (name, value) ->
+                named.computeIfAbsent(name, _ -> new ArrayList<>()).add(asText(value));
         if (flags.isArray()) {
-            flags.forEach(f -> named.put(asText(f.path("name")), asText(f.path("value"))));
-        } else {
-            flags.properties().forEach(f -> named.put(f.getKey(), asText(f.getValue())));
+            flags.forEach(flag -> add.accept(asText(flag.path("name")), flag.path("value")));
+        }
+        for (var flag : flags.properties()) {
+            (flag.getValue().isArray() ? flag.getValue() : List.of(flag.getValue()))
+                    .forEach(value -> add.accept(flag.getKey(), value));
         }
         return named;
     }

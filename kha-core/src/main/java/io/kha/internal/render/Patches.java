@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.internal.model.ClusterParts;
@@ -99,8 +100,9 @@ public final class Patches {
             }
         }
         // Not in the annotation: the flags themselves tell whether a manifest has them.
-        OwnUrls.patches(cluster)
-                .forEach((name, text) -> all.put(name, ConfigFile.text(text).mode("0600")));
+        for (var own : List.of(OwnUrls.patches(cluster), RepeatedFlags.patches(cluster))) {
+            own.forEach((name, text) -> all.put(name, ConfigFile.text(text).mode("0600")));
+        }
         return all;
     }
 
@@ -115,16 +117,18 @@ public final class Patches {
     public static Cluster without(Cluster cluster) {
         return folder(cluster).isEmpty()
                 ? cluster
-                : cluster.with(c -> c.kubeadm(k -> {
-                            for (var component : OwnUrls.bound(cluster)) {
-                                k = k.extraArgs(component, OwnUrls.common(k.extraArgs(component)));
+                : ClusterParts.asBuilt(cluster, ClusterParts.builtWith(cluster).withIssuers(List.of())).with(c -> c.kubeadm(k -> {
+                            for (var component : ControlPlaneFiles.PROGRAMS) {
+                                var flags = OwnUrls.common(k.extraArgs(component));
+                                flags.replaceAll((_, joined) -> FlagValues.split(joined).getFirst());
+                                k = k.extraArgs(component, flags);
                             }
                             return k.withoutPatches(k.patches().keySet()).apiserverProxy(false);
                         })
                         .etcd(cluster.etcd().extraArgs(OwnUrls.common(cluster))));
     }
 
-    static Map<String, ConfigFile> files(Cluster cluster) {
+    public static Map<String, ConfigFile> files(Cluster cluster) {
         var files = new TreeMap<String, ConfigFile>();
         folder(cluster)
                 .ifPresent(folder -> named(cluster).forEach((name, file) -> files.put(folder + "/" + name, file)));

@@ -29,12 +29,14 @@ public final class SettingLines {
     private static final String CERTIFICATES = "certificatesDir";
 
     private final Map<String, JsonNode> documents;
+    private final String text;
     private final Set<String> defaults;
     private final Cluster cluster;
 
-    private SettingLines(Map<String, JsonNode> documents, Set<String> defaults, Cluster cluster) {
+    private SettingLines(Map<String, JsonNode> documents, String text, Cluster cluster) {
         this.documents = documents;
-        this.defaults = defaults;
+        this.text = text;
+        this.defaults = KubeadmDefaults.noted(text, cluster);
         this.cluster = cluster;
     }
 
@@ -42,7 +44,7 @@ public final class SettingLines {
     public static Optional<SettingLines> in(String text, Cluster cluster) {
         return Optional.of(KubeadmSettings.byKind(text))
                 .filter(documents -> !documents.isEmpty())
-                .map(documents -> new SettingLines(documents, KubeadmDefaults.noted(text, cluster), cluster));
+                .map(documents -> new SettingLines(documents, text, cluster));
     }
 
     /** What a definition says now. */
@@ -127,6 +129,7 @@ public final class SettingLines {
 
     private Stream<String> flags(Component component, JsonNode flags) {
         var given = KubeadmSettings.arguments(flags);
+        given.putAll(RepeatedFlags.noted(text, component));
         if (defaults.contains(KubeadmDefaults.name(component, OwnUrls.ADDRESS))) {
             given.put(OwnUrls.BIND, OwnUrls.ADDRESS);
         }

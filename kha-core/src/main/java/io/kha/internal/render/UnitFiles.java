@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.util.FlagValues;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
@@ -97,7 +98,7 @@ public final class UnitFiles {
             });
             files.put(flagFile(program, cluster), text.toString());
         } else {
-            flags.entrySet().forEach(flag -> arguments.add(SystemdText.argument("--" + flag)));
+            FlagValues.arguments(flags).forEach(flag -> arguments.add(SystemdText.argument(flag)));
         }
         var proxy = ApiserverProxy.of(cluster).filter(_ -> program == UnitProgram.APISERVER);
         var values = Map.of(
@@ -137,10 +138,10 @@ public final class UnitFiles {
             default -> "KUBE_" + program.name() + "_ARGS";
         };
         var variables = new TreeMap<String, String>();
-        flags.forEach((name, value) -> variables.merge(
+        flags.forEach((name, joined) -> FlagValues.split(joined).forEach(value -> variables.merge(
                 VARIABLES.getOrDefault(program.stem() + "/" + name, rest),
                 SystemdText.word("--" + name + "=" + value),
-                (first, next) -> first + " \\\n    " + next));
+                (first, next) -> first + " \\\n    " + next)));
         return variables;
     }
 }

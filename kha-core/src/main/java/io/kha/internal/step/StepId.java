@@ -289,6 +289,8 @@ public enum StepId {
     SETTINGS_ADDRESS(vital(CONFIGURATION, SETS_KUBELET)),
     SETTINGS_CONTROL_PLANE(configures(CONFIGURATION, NEEDS_ONE_AUTHORITY, SETS_CONTROL_PLANE)
             .namesLosses("run rm -rf /var/lib/kha/settings/files-before")),
+    SETTINGS_ISSUER(configures(CONFIGURATION)
+            .harmless("the file only gets a further flag", "write /etc/systemd/system/kube-apiserver.service", "write /etc/kubernetes/apiserver")),
     SETTINGS_KUBELET(configures(CONFIGURATION, SETS_KUBELET)
             .harmless("only values go that the definition had and now changes", "write /etc/default/kubelet", "write /etc/sysconfig/kubelet")),
     SETTINGS_KUBELET_STATE(builds(CONFIGURATION, SETS_KUBELET, YIELDS_TO_JOINS, NEEDS_ONLY_QUORUM).inRestore(NEVER)),

@@ -59,6 +59,7 @@ class SettingsTest {
             "Downloads.version", // versions
             "Downloads.digest", // digests
             "Vip.keepalived", // the only choice
+            "Kubeadm.extraArg", // extraArgs: {PROGRAM: {NAME: [..]}}
             "Kubeadm.file", // files: {PROGRAM: {NAME: ..}}
             "NodeProxy.port", // nodeProxy: PORT
             "Etcd.container", // mode: container

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.backup;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.render.AccountIssuers;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -68,6 +69,7 @@ public record BackupContents(
 
     private static final String ENCRYPTION = "encryptionKeys";
     private static final String DEFAULTS = "defaults";
+    private static final String ISSUERS = "issuers";
     private static final String IDENTITY = "identity";
     private static final String OTHER_NODES = "otherNodes";
 
@@ -283,6 +285,9 @@ public record BackupContents(
         if (!ClusterParts.builtWith(cluster).defaults().isEmpty()) {
             settings.put(DEFAULTS, ClusterParts.builtWith(cluster).text());
         }
+        if (AccountIssuers.of(cluster).size() > 1) {
+            settings.put(ISSUERS, String.join(" ", AccountIssuers.of(cluster)));
+        }
     }
 
     /** With what a cluster was built with, which never changes, so the masters can tell it for an earlier snapshot. */
@@ -297,7 +302,8 @@ public record BackupContents(
     public BuiltWith builtWith() {
         var key = Optional.ofNullable(keys.get(EncryptionConfig.KEY_PATH)).flatMap(EncryptionConfig::ownKey);
         return BuiltWith.parse(settings.getOrDefault(DEFAULTS, ""), key.stream().toList())
-                .withNames(ContentNames.in(keys));
+                .withNames(ContentNames.in(keys))
+                .withIssuers(settings.containsKey(ISSUERS) ? List.of(settings.get(ISSUERS).split(" ")) : List.of());
     }
 
     /** Whether the backup's apiservers encrypted with the file that kha writes, so that its stored flags name that file. */

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.binaries;
 
+import java.util.TreeMap;
+import io.kha.internal.util.FlagValues;
 import io.kha.Programs;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.NeededOps;
@@ -73,11 +75,9 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var path = ProgramsPlaced.path(program, seen, cluster, fleet.inventory());
-        var flags = program.flags(cluster, seen.host(), NodeFlags.Found.NOTHING).entrySet().stream()
-                .filter(flag ->
-                        !Set.of("cgroup-driver", "resolv-conf").contains(flag.getKey())) // these come from the host
-                .map(flag -> "--" + flag)
-                .toList();
+        var named = new TreeMap<>(program.flags(cluster, seen.host(), NodeFlags.Found.NOTHING));
+        named.keySet().removeAll(Set.of("cgroup-driver", "resolv-conf")); // these come from the host
+        var flags = FlagValues.arguments(named);
         var written = seen.text(UnitFiles.flagFile(program, cluster));
         var taken = seen.text(program.unitPath()).contains(path)
                 && !Pending.unitUpgrade(program, seen, cluster)

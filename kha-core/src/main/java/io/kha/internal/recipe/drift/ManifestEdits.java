@@ -2,6 +2,8 @@ package io.kha.internal.recipe.drift;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.render.Extras;
+import io.kha.internal.util.FlagValues;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.InForce;
@@ -76,8 +78,18 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         // No note has etcd's values, so they are compared with the definition alone.
         return manifest.edits(etcd ? Baseline.Source.CONFIG_MAP : Baseline.Source.DEFINITION, Optional::empty).stream()
                 .filter(edit -> !edit.name().startsWith(StaticPod.VARIABLE)) // among the fields that no definition has
+                .filter(edit -> !manifest.hasFirstNotedValue(edit.name()))
                 .filter(edit -> !(manifest.isBound() && edit.name().equals("--" + OwnUrls.BIND)))
                 .toList();
+    }
+
+    /** Before v1beta4, kubeadm-config has only the first value of a repeated flag. */
+    private boolean hasFirstNotedValue(String name) {
+        return group().flatMap(group -> Baseline.noted(group, seen, fleet))
+                .map(noted -> noted.get(name))
+                .filter(joined -> FlagValues.isRepeated(joined)
+                        && pod.values(name.substring(2)).equals(FlagValues.split(joined).subList(0, 1)))
+                .isPresent();
     }
 
     /** kubeadm derives these flags from networks that the definition of a running cluster cannot change. */
@@ -196,6 +208,11 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
             if (isBound()) {
                 values.replace("--" + OwnUrls.BIND, OwnUrls.ANY, seen.host().address());
             }
+            // Before v1beta4 a document has only the first value, and kha's patch adds the others.
+            Optional.ofNullable(InForce.COMPONENTS.get(pod.program()))
+                    .map(component -> Extras.flags(fleet.cluster(), component))
+                    .ifPresent(flags -> flags.forEach((name, joined) ->
+                            values.replace("--" + name, FlagValues.split(joined).getFirst(), joined)));
             return values;
         };
         var baseline = new Baseline(
@@ -291,12 +308,12 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         if (name.startsWith("--")) {
             var values = pod.values(name.substring(2));
             var portable = Release.of(fleet.cluster()).takesPatches();
-            var value =
-                    portable ? OwnUrls.portable(name.substring(2), values.getFirst(), seen.host()) : values.getFirst();
-            var flag = SecretRule.maskedTree(Edit.below(value, name.substring(2)));
+            var has = pod.value(name.substring(2)).orElseThrow();
+            var value = portable ? OwnUrls.portable(name.substring(2), has, seen.host()) : has;
+            var flag = SecretRule.maskedTree(Edit.below(FlagValues.written(value), name.substring(2)));
             return Optional.of(key.map(it -> Edit.below(flag, "kubeadm", "extraArgs", it))
                             .orElse(Edit.below(flag, "etcd", "extraArgs")))
-                    .filter(_ -> values.size() == 1 && !hasOtherAddress(name));
+                    .filter(_ -> (key.isPresent() || values.size() == 1) && !hasOtherAddress(name));
         }
         var spec = JsonTrees.JSON.createObjectNode();
         var container = spec.putArray("containers").addObject().put("name", pod.program());

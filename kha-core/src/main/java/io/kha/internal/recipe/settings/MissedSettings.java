@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.Unfinished;
@@ -56,7 +57,7 @@ record MissedSettings(SettingGroup group, Fleet fleet) {
         }
         var pod = StaticPod.of(node, "kube-" + group);
         var value = OwnUrls.on(node.host(), line.substring(name.length() + 1));
-        return !pod.flags().isEmpty() && !pod.values(name.substring(2)).contains(value);
+        return !pod.flags().isEmpty() && !pod.values(name.substring(2)).containsAll(FlagValues.split(value));
     }
 
     /** A line with the endpoint that a node still uses. kube-proxy's endpoint is compared by a step on the API. */

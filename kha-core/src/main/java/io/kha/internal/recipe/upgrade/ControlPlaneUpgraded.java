@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.upgrade;
 
+import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -218,9 +219,7 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
 
     private static HostScript question(String program, Map<String, String> flags, Cluster cluster) {
         return HostScript.of("check-flags", cluster.runtime().toString(), program, "v" + cluster.kubernetes())
-                .with(flags.entrySet().stream()
-                        .map(flag -> "--" + flag.getKey() + "=" + OwnUrls.common(flag.getValue()))
-                        .toList());
+                .with(FlagValues.arguments(OwnUrls.common(flags)));
     }
 
     /** The gates of kubelets and kube-proxy, from the definition and from the nodes' files. */

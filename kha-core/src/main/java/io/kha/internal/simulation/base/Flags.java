@@ -19,6 +19,14 @@ public final class Flags {
         return "";
     }
 
+    /** The values of each {@code flag=value}, in their order. */
+    public static List<String> values(List<String> argv, String flag) {
+        return argv.stream()
+                .filter(word -> word.startsWith(flag + "="))
+                .map(word -> word.substring(flag.length() + 1))
+                .toList();
+    }
+
     /** Whether the flag is there, with or without a value. */
     public static boolean has(List<String> argv, String flag) {
         return argv.stream().anyMatch(a -> a.equals(flag) || a.startsWith(flag + "="));

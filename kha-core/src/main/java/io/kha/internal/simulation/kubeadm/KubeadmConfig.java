@@ -2,6 +2,7 @@ package io.kha.internal.simulation.kubeadm;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
@@ -159,7 +160,7 @@ final class KubeadmConfig {
         return mounts.isEmpty() ? "" : "      volumeMounts: " + mounts + "\n  volumes: " + volumes + "\n";
     }
 
-    /** A manifest that ends in its flags, with a program's further ones. They replace those of the same name. */
+    /** A manifest that ends in its flags, with a program's further ones. They replace those of the same name, and kubeadm sorts repeated ones by value. */
     static String withExtraArgs(String manifest, JsonNode program) {
         var flags = KubeadmSettings.arguments(program.path("extraArgs"));
         for (var name : flags.keySet()) {
@@ -167,7 +168,10 @@ final class KubeadmConfig {
         }
         return manifest
                 + flags.entrySet().stream()
-                        .map(flag -> "        - " + new StringNode("--" + flag) + "\n")
+                        .flatMap(flag -> FlagValues.split(flag.getValue()).stream()
+                                .sorted()
+                                .map(value -> "--" + flag.getKey() + "=" + value))
+                        .map(word -> "        - " + new StringNode(word) + "\n")
                         .collect(Collectors.joining());
     }
 }

@@ -62,6 +62,9 @@ public record KubeadmPatches(SimulatedHost host, String folder) {
             var line = "    " + each.getKey() + ": " + each.getValue() + PATCHED;
             text = text.replaceFirst("\n  annotations:.*\n", "$0" + Matcher.quoteReplacement(line));
         }
+        for (var word : merged.findPath("$deleteFromPrimitiveList/command")) {
+            text = text.replace("        - " + word + "\n", "").replace("        - " + asText(word) + "\n", "");
+        }
         for (var operation : patches.stream()
                 .filter(JsonNode::isArray)
                 .flatMap(Lists::stream)

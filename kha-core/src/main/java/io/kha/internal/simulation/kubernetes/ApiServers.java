@@ -139,7 +139,7 @@ public final class ApiServers {
     private Optional<ApiServer> of(SimulatedHost host, Launch launch) {
         var port = launch.flag("secure-port");
         var client = launch.flag("etcd-certfile");
-        if (!client.isEmpty() && !host.file(client).isFile()) {
+        if ((!client.isEmpty() && !host.file(client).isFile()) || Token.hasIssuerTwice(launch)) {
             return Optional.empty();
         }
         if (launch.argv().stream()

@@ -156,8 +156,12 @@ final class HostScripts implements Program {
             case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0), input);
             case "rotate-joined" -> new ChangeScripts(host).rotateJoined(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
-            case "pull-images", "rotate-tokens", "restart-pod", "node-moved", "restore-watchers", "rewrite-secrets" ->
+            case "pull-images", "rotate-tokens", "node-moved", "restore-watchers", "rewrite-secrets" ->
                 ApiServers.objects(host); // these only need the API
+            case "restart-pod" -> {
+                new ChangeScripts(host).manifest(input, arguments.get(0));
+                ApiServers.objects(host);
+            }
             case "reboot-if-needed" -> reboot(host);
             case "sysctl-back" -> HostParts.of(host).kernel.setBack(arguments);
             case "restore-config" -> new ChangeScripts(host).restoreConfig(input, arguments.get(1));

@@ -1,0 +1,230 @@
+package io.kha.scenarios;
+
+import static io.kha.fixtures.Plans.confirmed;
+import static io.kha.Kubeadm.Component.APISERVER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.ConfigFile;
+import io.kha.Kha;
+import io.kha.Kubeadm;
+import io.kha.Secret;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.host.Processes;
+import io.kha.internal.simulation.kubernetes.Token;
+import io.kha.testing.SimulatedFleet;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A change of what API servers accept leaves every token and certificate valid, or is refused. */
+class IssuerChangeTest {
+    private static final String FLAG = "service-account-issuer";
+    private static final String USUAL = "https://kubernetes.default.svc.cluster.local";
+
+    /** kubeadm would sort this one behind the usual issuer. */
+    private static final String OWN = "https://oidc.example.org";
+
+    private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+    private static final String PKI = "/etc/kubernetes/pki/";
+
+    private SimulatedFleet fleet;
+    private Kha kha;
+    private Cluster cluster;
+    private PodTokens tokens;
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    private void start(Layout layout) {
+        var site = CrossingSite.running(layout);
+        fleet = site.fleet;
+        cluster = site.definition;
+        kha = Built.kha(fleet);
+        tokens = new PodTokens(fleet);
+    }
+
+    private Cluster with(UnaryOperator<Kubeadm> change) {
+        return cluster.with(c -> c.kubeadm(change));
+    }
+
+    private Cluster with(String flag, String value) {
+        return with(k -> k.extraArgs(APISERVER, Map.of(flag, value)));
+    }
+
+    private void apply(Cluster next) {
+        assertEquals(List.of(), Converged.to(kha, next).destroys());
+        cluster = next;
+    }
+
+    private void assertIssuers(String... issuers) {
+        for (var master : cluster.masters()) {
+            var server = Processes.of(fleet.host(master.name()), "kube-apiserver").getFirst();
+            assertEquals(List.of(issuers), Flags.values(server.argv(), "--" + FLAG), master.name());
+        }
+    }
+
+    private void assertRefused(Cluster next, String words) {
+        var errors = kha.plan(next).errors();
+        assertTrue(errors.toString().contains(words), errors::toString);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STACKED", "EXTERNAL", "BINARIES"})
+    void aNewIssuerKeepsTheFormerOneUntilItIsDropped(Layout layout) {
+        start(layout);
+        assertTrue(kha.plan(with(FLAG, OWN)).diff().contains("pods keep their tokens"));
+        apply(with(FLAG, OWN));
+        assertIssuers(OWN, USUAL);
+        cluster = cluster.with(c -> c.masters(CrossingSite.named("m2 m3 m4")).leaving(CrossingSite.named("m1")));
+        Converged.to(kha, cluster);
+        apply(layout.upgraded(cluster, CrossingSite.PROGRAMS, 1));
+        assertIssuers(OWN, USUAL);
+        apply(with(FLAG, "https://id.example.org"));
+        assertIssuers("https://id.example.org", USUAL, OWN);
+        apply(with(k -> k.withoutExtraArgs(APISERVER, List.of(FLAG))));
+        assertIssuers(USUAL, "https://id.example.org", OWN);
+        tokens.assertNoneWasRefused();
+
+        apply(with(k -> k.stopAccepting(OWN)));
+        assertIssuers(USUAL, "https://id.example.org");
+        tokens.look();
+        assertFalse(tokens.refusals.isEmpty());
+        Converged.check(kha, with(k -> k.stopAccepting(new String[0])));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STACKED", "BINARIES"})
+    void anInterruptedChangeRefusesNoToken(Layout layout) {
+        start(layout);
+        var next = with(FLAG, OWN);
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(next), _ -> true);
+        Converged.check(kha, next);
+        assertIssuers(OWN, USUAL);
+        tokens.assertNoneWasRefused();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STACKED", "BINARIES"})
+    void restoresKeepBothIssuers(Layout layout, @TempDir Path folder) {
+        start(layout);
+        var before = Backup.at(folder.resolve("before"));
+        var after = Backup.at(folder.resolve("after"));
+        kha.backup(cluster, before);
+        apply(with(FLAG, OWN));
+        kha.backup(cluster, after);
+        kha.apply(confirmed(kha.planRestore(cluster, before))).orThrow();
+        assertIssuers(OWN, USUAL);
+        kha.apply(confirmed(kha.planReset(cluster))).orThrow();
+        kha.apply(confirmed(kha.planRestore(cluster, after))).orThrow();
+        assertIssuers(OWN, USUAL);
+        Converged.check(kha, cluster);
+        tokens.assertNoneWasRefused();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.22.17", "1.30.2"})
+    void releasesWithoutListsKeepItToo(String version) {
+        cluster = CrossingSite.bare(Layout.STACKED).definition.with(c -> c.kubernetes(version));
+        fleet = CrossingSite.bare(Layout.STACKED).fleet;
+        kha = Built.kha(fleet);
+        kha.apply(kha.plan(cluster)).orThrow();
+        tokens = new PodTokens(fleet);
+        apply(with(FLAG, OWN));
+        apply(cluster.with(c -> c.kubernetes(version.equals("1.30.2") ? "1.31.2" : "1.23.17")));
+        assertIssuers(OWN, USUAL);
+        tokens.assertNoneWasRefused();
+    }
+
+    @Test
+    void beforeIssuersCouldRepeatItIsRefused() {
+        start(Layout.DOCKER);
+        assertRefused(with(FLAG, OWN), "Before Kubernetes 1.22");
+    }
+
+    @Test
+    void theSigningIssuerIsNotDroppedAndNoMasterIsLeftOut() {
+        start(Layout.STACKED);
+        assertRefused(with(k -> k.extraArg(APISERVER, FLAG, OWN).stopAccepting(USUAL)), "still sign");
+        fleet.crash(fleet.host("m3"));
+        assertRefused(with(FLAG, OWN), "needs all masters");
+    }
+
+    @Test
+    void anotherEditByHandIsStillAmongTheLosses() {
+        start(Layout.STACKED);
+        var host = fleet.host("m2");
+        host.write(MANIFEST, host.text(MANIFEST).replace("- --secure-port", "- --event-ttl=3h\n        - --secure-port"));
+        assertTrue(kha.plan(with(FLAG, OWN)).destroys().toString().contains("--event-ttl"));
+    }
+
+    @Test
+    void aUsersPatchWithTheFormerIssuerIsNotRepeated() {
+        start(Layout.STACKED);
+        var patch = "[{op: add, path: /spec/containers/0/command/-, value: \"--" + FLAG + "=" + USUAL + "\"}]";
+        apply(with(k -> k.extraArg(APISERVER, FLAG, OWN).patches(Map.of("kube-apiserver+json.yaml", patch))));
+        assertIssuers(OWN, USUAL);
+        tokens.assertNoneWasRefused();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STACKED", "BINARIES"})
+    void anAudienceGoesOnlyWhenItIsNamed(Layout layout) {
+        start(layout);
+        assertRefused(with("api-audiences", "api"), "set api-audiences to [api, " + USUAL + "]");
+        assertRefused(with(k -> k.extraArg(APISERVER, "api-audiences", "api").stopAccepting(USUAL)), "audience");
+        apply(with(k -> k.extraArg(APISERVER, "api-audiences", "api", USUAL).extraArg(APISERVER, FLAG, OWN)));
+        tokens.assertNoneWasRefused();
+        assertTrue(tokens.held.contains(new Token(OWN, List.of("api", USUAL))));
+        assertRefused(with(k -> k.withoutExtraArgs(APISERVER, List.of("api-audiences"))), "the audience api");
+        apply(with(k -> k.withoutExtraArgs(APISERVER, List.of("api-audiences")).stopAccepting("api")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STACKED", "BINARIES"})
+    void aSigningKeyIsAcceptedBeforeItSigns(Layout layout) {
+        start(layout);
+        var other = ConfigFile.secret(Secret.of(fleet.host("m1").text(PKI + "front-proxy-ca.key")));
+        var path = Kubeadm.path(APISERVER, "next.key");
+        var keys = "service-account-key-file";
+        var signer = "service-account-signing-key-file";
+        cluster = with(k -> k.file(APISERVER, "next.key", other));
+        assertRefused(with(signer, path), "reject the tokens that they sign");
+        assertRefused(with(keys, path), "reject the tokens that they sign");
+        cluster = with(k -> k.extraArg(APISERVER, keys, PKI + "sa.pub", path));
+        assertRefused(with(signer, path), "have yet to restart");
+        apply(cluster);
+        apply(with(signer, path));
+        assertRefused(with(keys, path), "the key in " + PKI + "sa.pub");
+        apply(with(k -> k.extraArg(APISERVER, keys, path).stopAccepting(PKI + "sa.pub")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STACKED", "BINARIES"})
+    void clientsOfTheClustersCaStayAccepted(Layout layout) {
+        start(layout);
+        var own = fleet.host("m1").text(PKI + "ca.crt");
+        var other = fleet.host("m1").text(PKI + "front-proxy-ca.crt");
+        var plain = cluster;
+        var path = Kubeadm.path(APISERVER, "clients.crt");
+        var without = with(k ->
+                k.file(APISERVER, "clients.crt", ConfigFile.text(other)).extraArg(APISERVER, "client-ca-file", path));
+        assertRefused(without, "lacks the cluster's CA");
+        apply(without.with(c -> c.kubeadm(k -> k.file(APISERVER, "clients.crt", ConfigFile.text(own + other)))));
+        assertRefused(without, "lacks the cluster's CA");
+        assertRefused(plain, "lacks a CA of " + path);
+        apply(plain.with(c -> c.kubeadm(k -> k.stopAccepting(path))));
+    }
+}
