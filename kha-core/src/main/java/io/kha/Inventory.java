@@ -1,13 +1,11 @@
 package io.kha;
 
-import java.util.function.Consumer;
-import java.util.function.BiFunction;
-import io.kha.internal.ansible.RefusedValues;
 import io.kha.internal.ansible.InventoryContent;
 import io.kha.internal.ansible.InventoryHost;
 import io.kha.internal.ansible.InventoryLogins;
 import io.kha.internal.ansible.InventoryRoles;
 import io.kha.internal.ansible.Kubespray;
+import io.kha.internal.ansible.RefusedValues;
 import io.kha.internal.ansible.Role;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
@@ -21,6 +19,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * The hosts of an inventory of Ansible or kubespray. Immutable.
@@ -113,7 +113,11 @@ public final class Inventory {
         var taken = refused.leftOut();
         var kubespray = new Kubespray(roles);
         var cluster = kubespray.into(defaults.network(), variables -> build.apply(taken, variables));
-        var all = Lists.concat(warnings, refused.warnings(), kubespray.warnings(), roles.content().notTaken(Kubespray.VARIABLES, wording));
+        var all = Lists.concat(
+                warnings,
+                refused.warnings(),
+                kubespray.warnings(),
+                roles.content().notTaken(Kubespray.VARIABLES, wording));
         return new Conversion(
                 new Cluster(cluster.draft, cluster.warnings(), Map.of(), cluster.wording(), cluster.sources.copy()),
                 roles.summary() + kubespray.summary(),

@@ -1,11 +1,11 @@
 package io.kha;
 
-import io.kha.internal.util.Lists;
-import io.kha.internal.util.FlagValues;
 import io.kha.internal.nodes.ControlPlanePaths;
 import io.kha.internal.util.CheckReturnValue;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.Lists;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;

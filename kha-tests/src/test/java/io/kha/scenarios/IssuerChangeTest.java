@@ -1,7 +1,7 @@
 package io.kha.scenarios;
 
-import static io.kha.fixtures.Plans.confirmed;
 import static io.kha.Kubeadm.Component.APISERVER;
+import static io.kha.fixtures.Plans.confirmed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,7 +71,8 @@ class IssuerChangeTest {
 
     private void assertIssuers(String... issuers) {
         for (var master : cluster.masters()) {
-            var server = Processes.of(fleet.host(master.name()), "kube-apiserver").getFirst();
+            var server =
+                    Processes.of(fleet.host(master.name()), "kube-apiserver").getFirst();
             assertEquals(List.of(issuers), Flags.values(server.argv(), "--" + FLAG), master.name());
         }
     }
@@ -166,7 +167,8 @@ class IssuerChangeTest {
     void anotherEditByHandIsStillAmongTheLosses() {
         start(Layout.STACKED);
         var host = fleet.host("m2");
-        host.write(MANIFEST, host.text(MANIFEST).replace("- --secure-port", "- --event-ttl=3h\n        - --secure-port"));
+        host.write(
+                MANIFEST, host.text(MANIFEST).replace("- --secure-port", "- --event-ttl=3h\n        - --secure-port"));
         assertTrue(kha.plan(with(FLAG, OWN)).destroys().toString().contains("--event-ttl"));
     }
 

@@ -31,9 +31,10 @@ final class PodTokens {
     void look() {
         fleet.hosts().forEach(host -> Processes.of(host, "kube-apiserver").forEach(it -> held.add(Token.issuedBy(it))));
         for (var host : fleet.hosts()) {
-            Processes.of(host, "kube-apiserver").forEach(server -> held.stream()
-                    .filter(token -> !token.isAcceptedBy(server))
-                    .forEach(token -> refusals.add(host.name() + " refuses " + token)));
+            Processes.of(host, "kube-apiserver")
+                    .forEach(server -> held.stream()
+                            .filter(token -> !token.isAcceptedBy(server))
+                            .forEach(token -> refusals.add(host.name() + " refuses " + token)));
         }
     }
 

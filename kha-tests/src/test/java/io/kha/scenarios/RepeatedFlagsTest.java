@@ -11,11 +11,10 @@ import io.kha.Definition;
 import io.kha.Endpoint;
 import io.kha.InvalidClusterException;
 import io.kha.Kubeadm;
+import io.kha.internal.adoption.Documents;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.adoption.Documents;
-import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A flag can have several values: in definitions, on hosts, in drift and in adoption. */
 class RepeatedFlagsTest {
@@ -42,11 +42,19 @@ class RepeatedFlagsTest {
             List.of("NodeRestriction", "AlwaysPullImages"));
 
     private static List<String> running(CrossingSite site, String master, String flag) {
-        return Flags.values(Processes.of(site.fleet.host(master), "kube-apiserver").getFirst().argv(), "--" + flag);
+        return Flags.values(
+                Processes.of(site.fleet.host(master), "kube-apiserver")
+                        .getFirst()
+                        .argv(),
+                "--" + flag);
     }
 
     private static void add(SimulatedHost host, String flag, List<String> values) {
-        var lines = String.join("", values.stream().map(it -> "        - --" + flag + "=" + it + "\n").toList());
+        var lines = String.join(
+                "",
+                values.stream()
+                        .map(it -> "        - --" + flag + "=" + it + "\n")
+                        .toList());
         var text = host.text(MANIFEST).replaceAll(".*--" + flag + "=.*\n", "");
         host.write(MANIFEST, text.replace("        - kube-apiserver\n", "        - kube-apiserver\n" + lines));
     }
@@ -85,9 +93,11 @@ class RepeatedFlagsTest {
             String version, Kubeadm.Component component, String flag, String first, String second, String words) {
         var refusal = assertThrows(
                 InvalidClusterException.class,
-                () -> Cluster.of("prod", c -> c.kubernetes(version)
-                        .masters("10.0.0.11")
-                        .kubeadm(k -> k.extraArg(component, flag, first, second))));
+                () -> Cluster.of(
+                        "prod",
+                        c -> c.kubernetes(version)
+                                .masters("10.0.0.11")
+                                .kubeadm(k -> k.extraArg(component, flag, first, second))));
         assertTrue(refusal.getMessage().contains(words), refusal::getMessage);
     }
 
@@ -98,8 +108,12 @@ class RepeatedFlagsTest {
         try (var kha = Built.kha(site.fleet)) {
             for (var values : List.of(List.of("z=1", "a=2"), List.of("z=1", "b=3"), List.of("z=1"))) {
                 UnaryOperator<Kubeadm> claims = k -> k.extraArg(
-                        APISERVER, CLAIM, values.getFirst(), values.stream().skip(1).toArray(String[]::new));
-                var plan = Converged.to(kha, site.definition.with(c -> c.kubernetes(version).kubeadm(claims)));
+                        APISERVER,
+                        CLAIM,
+                        values.getFirst(),
+                        values.stream().skip(1).toArray(String[]::new));
+                var plan = Converged.to(
+                        kha, site.definition.with(c -> c.kubernetes(version).kubeadm(claims)));
                 assertEquals(List.of(), plan.destroys());
                 assertFalse(plan.diff().contains("\u001f"));
                 List.of("m1", "m2", "m3").forEach(master -> assertEquals(values, running(site, master, CLAIM)));
@@ -130,11 +144,13 @@ class RepeatedFlagsTest {
         var site = CrossingSite.ofKubeadm();
         REPEATED.forEach((flag, values) -> add(site.fleet.host("m1"), flag, values));
         if (stored) {
-            var config = (ObjectNode) Documents.first(site.fleet.ask("GET", CONFIG, "", "").body());
-            var document = (ObjectNode) Documents.first(config.at("/data/ClusterConfiguration").asString());
+            var config = (ObjectNode)
+                    Documents.first(site.fleet.ask("GET", CONFIG, "", "").body());
+            var document = (ObjectNode)
+                    Documents.first(config.at("/data/ClusterConfiguration").asString());
             var list = document.withObject("/apiServer").putArray("extraArgs");
-            REPEATED.forEach((flag, values) ->
-                    values.reversed().forEach(value -> list.addObject().put("name", flag).put("value", value)));
+            REPEATED.forEach((flag, values) -> values.reversed()
+                    .forEach(value -> list.addObject().put("name", flag).put("value", value)));
             config.withObject("/data").put("ClusterConfiguration", document.toString());
             site.fleet.ask("PUT", CONFIG, "application/json", config.toString());
         }
@@ -145,7 +161,8 @@ class RepeatedFlagsTest {
             var manifest = site.fleet.host("m1").text(MANIFEST);
             kha.apply(kha.plan(site.definition)).orThrow();
             assertEquals(manifest, site.fleet.host("m1").text(MANIFEST));
-            var three = site.definition.with(c -> c.masters(CrossingSite.named("m1 m2 m3")).endpoint(Endpoint.vip("10.0.0.80")));
+            var three = site.definition.with(
+                    c -> c.masters(CrossingSite.named("m1 m2 m3")).endpoint(Endpoint.vip("10.0.0.80")));
             var plan = kha.plan(three);
             assertEquals(List.of(), plan.destroys());
             kha.apply(plan).orThrow();

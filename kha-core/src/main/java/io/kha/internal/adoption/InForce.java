@@ -3,18 +3,17 @@ package io.kha.internal.adoption;
 import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.findTexts;
 
-import java.util.Optional;
-import io.kha.internal.render.AccountIssuers;
-import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
 import io.kha.internal.model.ProtectiveValues;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.LeafCheck;
+import io.kha.internal.render.AccountIssuers;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OwnUrls;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.JsonTrees;
 import io.kha.step.Seen;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -45,9 +45,7 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
     private Map<String, String> flags(String program) {
         var component = COMPONENTS.get(program);
         var flags = new TreeMap<>(
-                component == null
-                        ? ProtectiveValues.etcd(cluster)
-                        : AccountIssuers.extraArgs(cluster, component));
+                component == null ? ProtectiveValues.etcd(cluster) : AccountIssuers.extraArgs(cluster, component));
         for (var node : nodes) {
             flags.entrySet()
                     .removeIf(it -> !StaticPod.of(node, program)
@@ -128,11 +126,13 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
                 return;
             }
             if (asText(stored.path("apiVersion")).matches(".*/v1beta[123]")) {
-                stored.withObject(path + "/extraArgs").put(flag, FlagValues.split(value).getFirst());
+                stored.withObject(path + "/extraArgs")
+                        .put(flag, FlagValues.split(value).getFirst());
             } else {
                 var list = stored.withArray(path + "/extraArgs");
                 list.removeIf(it -> asText(it.path("name")).equals(flag));
-                FlagValues.split(value).forEach(each -> list.addObject().put("name", flag).put("value", each));
+                FlagValues.split(value)
+                        .forEach(each -> list.addObject().put("name", flag).put("value", each));
             }
         });
         for (var volume : volumes(program)) {

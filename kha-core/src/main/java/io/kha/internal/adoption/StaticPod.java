@@ -2,12 +2,12 @@ package io.kha.internal.adoption;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
-import io.kha.internal.util.FlagValues;
 import io.kha.Kubeadm.Volume;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OwnUrls;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ParseCache;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
@@ -162,7 +162,13 @@ public record StaticPod(String program, JsonNode spec) {
                             program, flag + "=" + value.replace(certificatesDir + "/", PkiFiles.FOLDER)))
                     .toList();
             // A patch repeats etcd's URLs after kubeadm's own.
-            values.put("--" + flag, chosen.isEmpty() ? last : program.equals("etcd") ? String.join(" ", chosen) : value(flag).orElse(last));
+            values.put(
+                    "--" + flag,
+                    chosen.isEmpty()
+                            ? last
+                            : program.equals("etcd")
+                                    ? String.join(" ", chosen)
+                                    : value(flag).orElse(last));
             if (chosen.isEmpty()) {
                 own.add("--" + flag);
             }

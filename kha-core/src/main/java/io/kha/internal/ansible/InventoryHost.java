@@ -1,6 +1,5 @@
 package io.kha.internal.ansible;
 
-import java.util.function.Predicate;
 import io.kha.Host;
 import io.kha.internal.util.Ip;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -98,7 +98,10 @@ public record InventoryHost(
                 user.filter(it -> kept.test(new Value("ansible_user", it))),
                 keyFile.filter(it -> kept.test(new Value("ansible_ssh_private_key_file", it))),
                 fewer,
-                taints.stream().filter(it -> kept.test(new Value("node_taints", it))).distinct().toList(),
+                taints.stream()
+                        .filter(it -> kept.test(new Value("node_taints", it)))
+                        .distinct()
+                        .toList(),
                 kubespray,
                 unreadable);
     }

@@ -2,7 +2,6 @@ package io.kha.internal.ansible;
 
 import static io.kha.internal.ansible.InventoryContent.shown;
 
-import java.util.function.Predicate;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Pool;
@@ -20,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

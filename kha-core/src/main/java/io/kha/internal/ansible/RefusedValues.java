@@ -49,7 +49,8 @@ public final class RefusedValues {
             warnings.add(Diagnostic.warning(
                             roles.content().where(),
                             // An SSH setting may hold a password or a key by mistake.
-                            (value.variable().startsWith("node_") ? Shown.quoted(value.text()) : "a value") + " of " + value.variable() + " is not imported",
+                            (value.variable().startsWith("node_") ? Shown.quoted(value.text()) : "a value") + " of "
+                                    + value.variable() + " is not imported",
                             "if the cluster needs it, correct it in the inventory")
                     .withDetail(": ", added.get()));
         } else {
@@ -63,7 +64,10 @@ public final class RefusedValues {
             var _ = build.apply(roles.keeping(values::contains));
             return List.of();
         } catch (InvalidClusterException e) {
-            return e.problems().stream().filter(Diagnostic::isError).map(Diagnostic::what).toList();
+            return e.problems().stream()
+                    .filter(Diagnostic::isError)
+                    .map(Diagnostic::what)
+                    .toList();
         }
     }
 }

@@ -3,7 +3,6 @@ package io.kha.internal.checks;
 import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.findTexts;
 
-import io.kha.internal.render.AccountIssuers;
 import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
 import io.kha.internal.model.Draft;
@@ -12,6 +11,7 @@ import io.kha.internal.pki.CertificateText;
 import io.kha.internal.releases.AcceptedSettings;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.render.AccountIssuers;
 import io.kha.internal.render.TokenIssuer;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;

@@ -1,6 +1,5 @@
 package io.kha.internal.checks;
 
-import io.kha.internal.util.FlagValues;
 import io.kha.ConfigFile;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
@@ -13,6 +12,7 @@ import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.RegistryHosts;
 import io.kha.internal.userfiles.ReadErrors;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;

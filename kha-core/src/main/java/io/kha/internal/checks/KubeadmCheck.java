@@ -1,9 +1,5 @@
 package io.kha.internal.checks;
 
-import java.util.Set;
-import java.util.TreeMap;
-import io.kha.internal.render.AccountIssuers;
-import io.kha.internal.util.FlagValues;
 import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.KubeProxyFlags;
@@ -11,6 +7,8 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.AccountIssuers;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
@@ -18,6 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Checks the settings that go into kubeadm's documents. */
@@ -88,15 +88,16 @@ final class KubeadmCheck implements Check {
         kubeadm.certificatesDir().ifPresent(folder -> certificatesDir(folder, draft, findings));
         for (var component : Kubeadm.Component.values()) {
             var flags = new TreeMap<>(kubeadm.extraArgs(component));
-                FlagValues.repeated(flags).forEach((name, values) -> {
-                    flags.put(name, String.join(",", values));
-                    repeated(component, name, values, draft, findings);
-                });
+            FlagValues.repeated(flags).forEach((name, values) -> {
+                flags.put(name, String.join(",", values));
+                repeated(component, name, values, draft, findings);
+            });
             findings.flags("kubeadm.extraArgs." + component.name().toLowerCase(Locale.ROOT), flags);
         }
         for (var value : kubeadm.stopAccepting()) {
             findings.text("kubeadm.stopAccepting", value);
-            if (kubeadm.extraArg(Kubeadm.Component.APISERVER, AccountIssuers.FLAG).contains(value)) {
+            if (kubeadm.extraArg(Kubeadm.Component.APISERVER, AccountIssuers.FLAG)
+                    .contains(value)) {
                 findings.error(
                         "kubeadm.stopAccepting",
                         Shown.quoted(value) + " is also in the flag " + AccountIssuers.FLAG,

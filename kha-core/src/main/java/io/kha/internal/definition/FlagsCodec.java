@@ -9,7 +9,8 @@ import java.util.Optional;
 /** Reads and writes the flags of a control plane component, in which a list repeats its flag. */
 record FlagsCodec() implements Codec<Map<String, String>> {
     private static final Codec<List<String>> LIST = new ListCodec<>(Scalars.FLAG);
-    private static final Codec<Map<String, List<String>>> ALL = new MapCodec<>(new Values(), name -> name + ": \"...\"");
+    private static final Codec<Map<String, List<String>>> ALL =
+            new MapCodec<>(new Values(), name -> name + ": \"...\"");
 
     @Override
     public Optional<Map<String, String>> read(Value given, String example, ReadContext context) {
@@ -50,7 +51,12 @@ record FlagsCodec() implements Codec<Map<String, String>> {
         @Override
         public Map<String, Object> schema() {
             return Schema.of(
-                    "type", List.of("string", "number", "boolean", "array"), "items", Scalars.FLAG.schema(), "minItems", 1);
+                    "type",
+                    List.of("string", "number", "boolean", "array"),
+                    "items",
+                    Scalars.FLAG.schema(),
+                    "minItems",
+                    1);
         }
     }
 }

@@ -1,22 +1,21 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.render.ControlPlaneFiles;
-import io.kha.internal.render.Patches;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import io.kha.internal.render.AccountIssuers;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.BuiltWith;
 import io.kha.internal.model.ClusterParts;
 import io.kha.internal.model.SafeDefault;
+import io.kha.internal.render.AccountIssuers;
 import io.kha.internal.render.ContentNames;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.Patches;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Lists;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +41,8 @@ final class MastersRecord {
     private static final List<Read<?>> READS = Stream.<Read<?>>concat(Stream.of(RECORD, KEY, CONFIG), IN_USE.stream())
             .toList();
 
-    private static final List<Read.File> ISSUERS = Lists.with(
-            AccountIssuers.SOURCES.stream().map(Read::text).toList(), Read.file(AccountIssuers.CHANGING));
+    private static final List<Read.File> ISSUERS =
+            Lists.with(AccountIssuers.SOURCES.stream().map(Read::text).toList(), Read.file(AccountIssuers.CHANGING));
 
     private final Map<Host, BuiltWith> inUse = new LinkedHashMap<>();
 
@@ -90,7 +90,9 @@ final class MastersRecord {
             var texts = ISSUERS.stream()
                     .filter(read -> file(host, read, facts).exists())
                     .collect(Collectors.toMap(
-                            Read.File::path, read -> Objects.requireNonNullElse(file(host, read, facts).text(), "")));
+                            Read.File::path,
+                            read -> Objects.requireNonNullElse(
+                                    file(host, read, facts).text(), "")));
             more |= issuerFiles.computeIfAbsent(host, _ -> new HashSet<>()).add(texts);
         }
         if (more || !Objects.equals(before, inUse.get(host))) {
@@ -121,7 +123,9 @@ final class MastersRecord {
             var keys = backup.map(BuiltWith::keys).filter(it -> !it.isEmpty()).orElse(all.keys());
             definition = cluster;
             var found = new BuiltWith(all.defaults(), keys, all.names(), formerIssuers(all, cluster)).withNames(names);
-            built = built != null && same && found.equals(ClusterParts.builtWith(built)) ? built : ClusterParts.asBuilt(cluster, found);
+            built = built != null && same && found.equals(ClusterParts.builtWith(built))
+                    ? built
+                    : ClusterParts.asBuilt(cluster, found);
             stale = false;
         }
         return built;
@@ -150,15 +154,18 @@ final class MastersRecord {
             }
             return text;
         };
-        List<Read<?>> patches = definition == null || !announced.contains(RECORD) || ClusterParts.builtWith(on(definition)).issuers().isEmpty()
+        List<Read<?>> patches = definition == null
+                        || !announced.contains(RECORD)
+                        || ClusterParts.builtWith(on(definition)).issuers().isEmpty()
                 ? List.of()
                 : Lists.with(
-                        Patches.files(on(definition)).keySet().stream().<Read<?>>map(Read::text).toList(),
+                        Patches.files(on(definition)).keySet().stream()
+                                .<Read<?>>map(Read::text)
+                                .toList(),
                         Read.text(ControlPlaneFiles.NOTE));
         return kept.isEmpty()
                 ? patches
-                : Stream.concat(patches.stream(), announced.stream()
-                        .<Read<?>>map(read -> switch (read) {
+                : Stream.concat(patches.stream(), announced.stream().<Read<?>>map(read -> switch (read) {
                             case Read.File(var path, var depth) -> new Read.File(rename.apply(path), depth);
                             case Read.Command(var argv, var timeout, var passing) ->
                                 new Read.Command(argv.stream().map(rename).toList(), timeout, passing);

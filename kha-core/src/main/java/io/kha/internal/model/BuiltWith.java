@@ -60,7 +60,11 @@ public record BuiltWith(List<String> defaults, List<Secret> keys, List<String> n
     }
 
     public BuiltWith and(BuiltWith other) {
-        return new BuiltWith(Lists.concat(defaults, other.defaults), Lists.concat(keys, other.keys), names, Lists.concat(issuers, other.issuers))
+        return new BuiltWith(
+                        Lists.concat(defaults, other.defaults),
+                        Lists.concat(keys, other.keys),
+                        names,
+                        Lists.concat(issuers, other.issuers))
                 .withNames(other.names);
     }
 }

@@ -32,7 +32,6 @@ import io.kha.internal.recipe.restore.RestoreProgress;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.render.ContentNames;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;

@@ -1,6 +1,5 @@
 package io.kha.internal.operations;
 
-import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Diagnostic;
@@ -18,6 +17,7 @@ import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Matches;
 import io.kha.internal.util.SecretRule;
 import io.kha.step.Check;
@@ -91,9 +91,8 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
                 flags.entrySet().removeAll(given.kubeadm().extraArgs(program).entrySet());
             }
             flags.keySet().removeIf(flag -> flag.matches("(audit-)?log-(path|file)"));
-            var paths = flags.values().stream()
-                    .flatMap(FlagValues::parts)
-                    .collect(Collectors.toCollection(ArrayList::new));
+            var paths =
+                    flags.values().stream().flatMap(FlagValues::parts).collect(Collectors.toCollection(ArrayList::new));
             var asked = new HashSet<>(cluster.system().files().keySet());
             for (int i = 0; i < paths.size(); i++) {
                 var inPod = paths.get(i);

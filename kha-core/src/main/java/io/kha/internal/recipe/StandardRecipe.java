@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.recipe.settings.IssuerAccepted;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
@@ -127,6 +126,7 @@ import io.kha.internal.recipe.settings.EncryptionStage;
 import io.kha.internal.recipe.settings.EndpointMoved;
 import io.kha.internal.recipe.settings.EtcdServersListed;
 import io.kha.internal.recipe.settings.EtcdServersStored;
+import io.kha.internal.recipe.settings.IssuerAccepted;
 import io.kha.internal.recipe.settings.KubeletMoved;
 import io.kha.internal.recipe.settings.KubeletServes;
 import io.kha.internal.recipe.settings.KubeletSet;

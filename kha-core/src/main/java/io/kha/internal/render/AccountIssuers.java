@@ -1,6 +1,5 @@
 package io.kha.internal.render;
 
-import tools.jackson.databind.node.StringNode;
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.ClusterParts;
@@ -15,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The issuers of service account tokens that the API servers accept. The first one signs. Pods hold tokens of former issuers, so those
@@ -26,14 +26,16 @@ public final class AccountIssuers {
     private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
     private static final List<String> UNIT = List.of(UnitProgram.APISERVER.unitPath(), "/etc/kubernetes/apiserver");
     private static final String NOTE = "/var/lib/kha/settings/" + SettingGroup.APISERVER;
-    private static final List<String> DOCUMENTS = List.of("/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-init-copy.yaml");
+    private static final List<String> DOCUMENTS =
+            List.of("/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-init-copy.yaml");
 
     /** The marker file of an unfinished change of the API server's settings. */
     public static final String CHANGING = "/var/lib/kha/unfinished-settings-" + SettingGroup.APISERVER;
 
     /** The files of a master that tell its issuers, besides {@link #CHANGING}. */
-    public static final List<String> SOURCES =
-            Stream.of(List.of(MANIFEST, NOTE), UNIT, DOCUMENTS).flatMap(List::stream).toList();
+    public static final List<String> SOURCES = Stream.of(List.of(MANIFEST, NOTE), UNIT, DOCUMENTS)
+            .flatMap(List::stream)
+            .toList();
 
     private static final Pattern LINE = Pattern.compile("(?m)^( *(?:- )?)[\\\\\"']*--" + FLAG + "=.*\n");
 
@@ -101,19 +103,18 @@ public final class AccountIssuers {
         }
         var manifest = files.apply(MANIFEST);
         var running = in(manifest, cluster);
-        return Stream.concat(noted(files, cluster).stream(), running.stream().limit(changing && !manifest.isEmpty() ? 1 : 0))
+        return Stream.concat(
+                        noted(files, cluster).stream(), running.stream().limit(changing && !manifest.isEmpty() ? 1 : 0))
                 .filter(issuer -> manifest.isEmpty() || running.contains(issuer))
                 .toList();
     }
 
     private static List<String> noted(UnaryOperator<String> files, Cluster cluster) {
         var note = files.apply(NOTE);
-        var document = DOCUMENTS.stream().map(files).filter(text -> !text.isEmpty()).findFirst();
+        var document =
+                DOCUMENTS.stream().map(files).filter(text -> !text.isEmpty()).findFirst();
         var lines = note.isEmpty()
-                ? document
-                        .filter(text -> text.contains(FLAG))
-                        .flatMap(text -> SettingLines.in(text, cluster))
-                        .stream()
+                ? document.filter(text -> text.contains(FLAG)).flatMap(text -> SettingLines.in(text, cluster)).stream()
                         .flatMap(settings -> settings.lines(SettingGroup.APISERVER).stream())
                 : note.lines();
         return lines.filter(line -> SettingLines.name(line).equals("--" + FLAG))
@@ -135,10 +136,12 @@ public final class AccountIssuers {
         var word = "--" + FLAG + "=" + issuer;
         var line = cluster.binaries().isEmpty()
                 ? new StringNode(word).toString()
-                : (UnitFiles.hasEnvironmentFiles(cluster) ? SystemdText.word(word) : SystemdText.argument(word)) + " \\";
+                : (UnitFiles.hasEnvironmentFiles(cluster) ? SystemdText.word(word) : SystemdText.argument(word))
+                        + " \\";
         return LINE.matcher(text)
                 .results()
                 .reduce((_, later) -> later)
-                .map(last -> whole.substring(0, last.end()) + last.group(1) + line + "\n" + whole.substring(last.end()));
+                .map(last ->
+                        whole.substring(0, last.end()) + last.group(1) + line + "\n" + whole.substring(last.end()));
     }
 }

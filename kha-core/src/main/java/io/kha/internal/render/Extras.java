@@ -1,17 +1,16 @@
 package io.kha.internal.render;
 
-import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.releases.Release;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The flags and volumes that the definition gives a program, by name or through other settings. {@link ControlPlaneFiles} has its files. */
 public final class Extras {

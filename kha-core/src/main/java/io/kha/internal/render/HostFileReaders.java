@@ -1,11 +1,11 @@
 package io.kha.internal.render;
 
-import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
+import io.kha.internal.util.FlagValues;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,6 @@ public final class HostFileReaders {
         var mounted = cluster.kubeadm().extraVolumes(program).stream()
                 .anyMatch(volume -> (path + "/").startsWith(volume.hostPath().replaceFirst("/*$", "/")));
         return mounted
-                || values.anyMatch(
-                        value -> FlagValues.parts(value.toString()).anyMatch(path::equals));
+                || values.anyMatch(value -> FlagValues.parts(value.toString()).anyMatch(path::equals));
     }
 }

@@ -1,9 +1,9 @@
 package io.kha.internal.render;
 
-import java.util.LinkedHashMap;
-import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.internal.releases.Release;
+import io.kha.internal.util.FlagValues;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The API version of kubeadm's documents. Clusters before 1.13 have their settings in that of 1.13, see {@link OlderDocuments}. */
@@ -27,7 +27,10 @@ record KubeadmApi(Release release) {
         }
         return args.entrySet().stream()
                 .flatMap(flag -> FlagValues.split(flag.getValue()).stream()
-                        .map(value -> new Tree().set("name", flag.getKey()).set("value", value).fields()))
+                        .map(value -> new Tree()
+                                .set("name", flag.getKey())
+                                .set("value", value)
+                                .fields()))
                 .toList();
     }
 }

@@ -43,7 +43,8 @@ public final class KubeadmDocuments {
                 .set("timeouts", KubeadmTimeouts.all(cluster));
         var settings = clusterConfiguration(cluster, master, api, running);
         var kubelet = kubelet(cluster, cgroupDriver);
-        return KubeadmDefaults.note(cluster, master) + RepeatedFlags.note(cluster)
+        return KubeadmDefaults.note(cluster, master)
+                + RepeatedFlags.note(cluster)
                 + (cluster.serviceProxy().isKubeProxy()
                         ? Yaml.write(init, settings, kubelet, kubeProxy(cluster))
                         : Yaml.write(init, settings, kubelet));

@@ -2,14 +2,13 @@ package io.kha.internal.render;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
-import java.util.function.BiConsumer;
-import java.util.ArrayList;
-import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.releases.Release;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.YamlTrees;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;

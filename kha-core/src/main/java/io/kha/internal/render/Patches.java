@@ -1,9 +1,9 @@
 package io.kha.internal.render;
 
-import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.internal.model.ClusterParts;
+import io.kha.internal.util.FlagValues;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -117,15 +117,18 @@ public final class Patches {
     public static Cluster without(Cluster cluster) {
         return folder(cluster).isEmpty()
                 ? cluster
-                : ClusterParts.asBuilt(cluster, ClusterParts.builtWith(cluster).withIssuers(List.of())).with(c -> c.kubeadm(k -> {
-                            for (var component : ControlPlaneFiles.PROGRAMS) {
-                                var flags = OwnUrls.common(k.extraArgs(component));
-                                flags.replaceAll((_, joined) -> FlagValues.split(joined).getFirst());
-                                k = k.extraArgs(component, flags);
-                            }
-                            return k.withoutPatches(k.patches().keySet()).apiserverProxy(false);
-                        })
-                        .etcd(cluster.etcd().extraArgs(OwnUrls.common(cluster))));
+                : ClusterParts.asBuilt(cluster, ClusterParts.builtWith(cluster).withIssuers(List.of()))
+                        .with(c -> c.kubeadm(k -> {
+                                    for (var component : ControlPlaneFiles.PROGRAMS) {
+                                        var flags = OwnUrls.common(k.extraArgs(component));
+                                        flags.replaceAll((_, joined) ->
+                                                FlagValues.split(joined).getFirst());
+                                        k = k.extraArgs(component, flags);
+                                    }
+                                    return k.withoutPatches(k.patches().keySet())
+                                            .apiserverProxy(false);
+                                })
+                                .etcd(cluster.etcd().extraArgs(OwnUrls.common(cluster))));
     }
 
     public static Map<String, ConfigFile> files(Cluster cluster) {

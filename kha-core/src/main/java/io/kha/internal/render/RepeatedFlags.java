@@ -33,8 +33,9 @@ final class RepeatedFlags {
             var pod = UnitProgram.valueOf(component.name()).toString();
             var words = new ArrayList<String>();
             FlagValues.repeated(Extras.flags(cluster, component))
-                    .forEach((name, values) ->
-                            values.stream().skip(deletes ? 0 : 1).forEach(value -> words.add("--" + name + "=" + value)));
+                    .forEach((name, values) -> values.stream()
+                            .skip(deletes ? 0 : 1)
+                            .forEach(value -> words.add("--" + name + "=" + value)));
             if (words.isEmpty() || cluster.binaries().isPresent()) {
                 continue;
             }
@@ -59,8 +60,8 @@ final class RepeatedFlags {
         var all = JsonTrees.JSON.createObjectNode();
         for (var component : ControlPlaneFiles.PROGRAMS) {
             FlagValues.repeated(Extras.flags(cluster, component))
-                    .forEach((name, values) ->
-                            values.forEach(all.withObjectProperty(component.name()).putArray(name)::add));
+                    .forEach((name, values) -> values.forEach(
+                            all.withObjectProperty(component.name()).putArray(name)::add));
         }
         return all.isEmpty() || Release.of(cluster).listsFlags() ? "" : COMMENT + all + "\n";
     }
@@ -69,7 +70,8 @@ final class RepeatedFlags {
     static Map<String, String> noted(String documents, Component component) {
         var note = NOTED.matcher(documents);
         return note.find()
-                ? KubeadmSettings.arguments(JsonTrees.JSON.readTree(note.group(1)).path(component.name()))
+                ? KubeadmSettings.arguments(
+                        JsonTrees.JSON.readTree(note.group(1)).path(component.name()))
                 : Map.of();
     }
 }

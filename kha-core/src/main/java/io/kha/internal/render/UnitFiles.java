@@ -1,11 +1,11 @@
 package io.kha.internal.render;
 
-import io.kha.internal.util.FlagValues;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.releases.Release;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,10 +138,11 @@ public final class UnitFiles {
             default -> "KUBE_" + program.name() + "_ARGS";
         };
         var variables = new TreeMap<String, String>();
-        flags.forEach((name, joined) -> FlagValues.split(joined).forEach(value -> variables.merge(
-                VARIABLES.getOrDefault(program.stem() + "/" + name, rest),
-                SystemdText.word("--" + name + "=" + value),
-                (first, next) -> first + " \\\n    " + next)));
+        flags.forEach((name, joined) -> FlagValues.split(joined)
+                .forEach(value -> variables.merge(
+                        VARIABLES.getOrDefault(program.stem() + "/" + name, rest),
+                        SystemdText.word("--" + name + "=" + value),
+                        (first, next) -> first + " \\\n    " + next)));
         return variables;
     }
 }

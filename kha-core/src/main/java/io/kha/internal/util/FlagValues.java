@@ -2,7 +2,6 @@ package io.kha.internal.util;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,9 +12,10 @@ public final class FlagValues {
     private static final String SEPARATOR = "\u001f";
 
     /** Repeating one of these means the same as a list with commas, which every release of kubeadm can pass on. */
-    private static final Pattern WITH_COMMAS = Pattern.compile("(en|dis)able-admission-plugins|admission-control|api-audiences"
-            + "|authorization-mode|etcd-servers(-overrides)?|tls-cipher-suites|feature-gates|runtime-config|oidc-signing-algs"
-            + "|requestheader-(allowed-names|\\w+-headers|extra-headers-prefix)|kubelet-preferred-address-types|controllers");
+    private static final Pattern WITH_COMMAS = Pattern.compile(
+            "(en|dis)able-admission-plugins|admission-control|api-audiences"
+                    + "|authorization-mode|etcd-servers(-overrides)?|tls-cipher-suites|feature-gates|runtime-config|oidc-signing-algs"
+                    + "|requestheader-(allowed-names|\\w+-headers|extra-headers-prefix)|kubelet-preferred-address-types|controllers");
 
     /** A component takes only the last value of these. Any other flag may collect its values. */
     private static final Pattern SINGLE = Pattern.compile("(?!service-account-key-file$)"

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.backup;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
-import io.kha.internal.render.AccountIssuers;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -26,6 +25,7 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.AccountIssuers;
 import io.kha.internal.render.ContentNames;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
@@ -303,7 +303,10 @@ public record BackupContents(
         var key = Optional.ofNullable(keys.get(EncryptionConfig.KEY_PATH)).flatMap(EncryptionConfig::ownKey);
         return BuiltWith.parse(settings.getOrDefault(DEFAULTS, ""), key.stream().toList())
                 .withNames(ContentNames.in(keys))
-                .withIssuers(settings.containsKey(ISSUERS) ? List.of(settings.get(ISSUERS).split(" ")) : List.of());
+                .withIssuers(
+                        settings.containsKey(ISSUERS)
+                                ? List.of(settings.get(ISSUERS).split(" "))
+                                : List.of());
     }
 
     /** Whether the backup's apiservers encrypted with the file that kha writes, so that its stored flags name that file. */

@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.binaries;
 
-import java.util.TreeMap;
-import io.kha.internal.util.FlagValues;
 import io.kha.Programs;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.NeededOps;
@@ -16,6 +14,7 @@ import io.kha.internal.step.Reported;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
+import io.kha.internal.util.FlagValues;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
@@ -23,6 +22,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

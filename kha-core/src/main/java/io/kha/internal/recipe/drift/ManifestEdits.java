@@ -2,8 +2,6 @@ package io.kha.internal.recipe.drift;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
-import io.kha.internal.render.Extras;
-import io.kha.internal.util.FlagValues;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.InForce;
@@ -17,11 +15,13 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.AdmissionPlugins;
 import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.Extras;
 import io.kha.internal.render.OwnUrls;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.Fleet;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -88,7 +88,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         return group().flatMap(group -> Baseline.noted(group, seen, fleet))
                 .map(noted -> noted.get(name))
                 .filter(joined -> FlagValues.isRepeated(joined)
-                        && pod.values(name.substring(2)).equals(FlagValues.split(joined).subList(0, 1)))
+                        && pod.values(name.substring(2))
+                                .equals(FlagValues.split(joined).subList(0, 1)))
                 .isPresent();
     }
 

@@ -59,13 +59,21 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
     }
 
     Optional<Decision> refusal() {
-        return issuers().or(this::audiences).or(this::signer).or(() -> files(KEYS)).or(this::clusterCa).or(() -> files(CLIENTS));
+        return issuers()
+                .or(this::audiences)
+                .or(this::signer)
+                .or(() -> files(KEYS))
+                .or(this::clusterCa)
+                .or(() -> files(CLIENTS));
     }
 
     private Optional<Decision> issuers() {
         var flag = AccountIssuers.FLAG;
         var wanted = AccountIssuers.of(fleet.cluster());
-        var signing = running(flag, seen).stream().limit(1).filter(inUse(flag)::contains).findFirst();
+        var signing = running(flag, seen).stream()
+                .limit(1)
+                .filter(inUse(flag)::contains)
+                .findFirst();
         if (signing.isPresent() && !wanted.stream().limit(1).toList().contains(signing.get())) {
             var version = Pending.runningVersion(seen, fleet.cluster()).map(Version::parse);
             if (!version.orElse(fleet.cluster().kubernetes()).atLeast(1, 22)) {
@@ -77,12 +85,18 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
                                 .as("keep the issuer " + signing.get() + " until the cluster runs Kubernetes 1.22"));
             }
             if (stopped().contains(signing.get())) {
-                return Optional.of(Reported.refused(
-                        fleet,
-                        "kubeadm.stopAccepting",
-                        "the API servers still sign the tokens of pods as " + signing.get(),
-                        Remedies.set("kubeadm.stopAccepting", stopped().stream().filter(it -> !it.equals(signing.get())).toList())
-                                .as("take it out of stopAccepting, and put it back an hour after the new issuer is applied")));
+                return Optional.of(
+                        Reported.refused(
+                                fleet,
+                                "kubeadm.stopAccepting",
+                                "the API servers still sign the tokens of pods as " + signing.get(),
+                                Remedies.set(
+                                                "kubeadm.stopAccepting",
+                                                stopped().stream()
+                                                        .filter(it -> !it.equals(signing.get()))
+                                                        .toList())
+                                        .as(
+                                                "take it out of stopAccepting, and put it back an hour after the new issuer is applied")));
             }
         }
         return kept(flag, wanted, lost(flag, wanted), "the tokens of the issuer ");
@@ -112,7 +126,17 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
                     KEYS,
                     "the API servers would reject the tokens that they sign",
                     "No file of " + KEYS + " has the public key of " + signer,
-                    Remedies.set(ARGS + KEYS, Lists.concat(keys, List.of(signer.equals(PkiFiles.TOKEN_KEY) ? PkiFiles.TOKEN_PUBLIC_KEY : signer)).stream().distinct().toList())
+                    Remedies.set(
+                                    ARGS + KEYS,
+                                    Lists.concat(
+                                                    keys,
+                                                    List.of(
+                                                            signer.equals(PkiFiles.TOKEN_KEY)
+                                                                    ? PkiFiles.TOKEN_PUBLIC_KEY
+                                                                    : signer))
+                                            .stream()
+                                            .distinct()
+                                            .toList())
                             .as("add a file with that key to the list of " + KEYS));
         }
         var former = running(SIGNER, seen).getLast();
@@ -123,7 +147,8 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
                         "API servers that have yet to restart would reject the tokens of the new signing key",
                         "All have to accept a key before one signs with it",
                         Remedies.set(ARGS + SIGNER, former)
-                                .as("apply the new " + KEYS + " with the former signing key " + former + " first, and then the new signing key")
+                                .as("apply the new " + KEYS + " with the former signing key " + former
+                                        + " first, and then the new signing key")
                                 .or("or let kha replace its own key with ", Remedy.ROTATE.mention()));
     }
 
@@ -156,7 +181,9 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
                 flag,
                 "the API servers would reject client certificates that may be in use",
                 wanted.getLast() + " lacks a CA of " + lost.getFirst(),
-                Remedies.set(ARGS + flag, lost.getFirst()).as("keep the former file").or(stopping(lost)));
+                Remedies.set(ARGS + flag, lost.getFirst())
+                        .as("keep the former file")
+                        .or(stopping(lost)));
     }
 
     private Optional<Decision> kept(String flag, List<String> wanted, List<String> lost, String what) {
@@ -177,12 +204,13 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
 
     private Remedies stopping(List<String> lost) {
         return Remedies.set("kubeadm.stopAccepting", Lists.concat(stopped(), lost))
-                .as("or, if no client depends on it any more, add " + String.join(", ", lost) + " to kubeadm.stopAccepting");
+                .as("or, if no client depends on it any more, add " + String.join(", ", lost)
+                        + " to kubeadm.stopAccepting");
     }
 
     private Optional<Decision> refused(String flag, String headline, String detail, Remedies remedies) {
-        return Optional.of(Reported.refused(
-                fleet, ARGS + flag, Diagnostics.of(headline).withDetail(". ", detail), remedies));
+        return Optional.of(
+                Reported.refused(fleet, ARGS + flag, Diagnostics.of(headline).withDetail(". ", detail), remedies));
     }
 
     private List<String> stopped() {
@@ -191,7 +219,8 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
 
     private List<String> lost(String flag, List<String> wanted) {
         return inUse(flag).stream()
-                .filter(value -> !wanted.contains(value) && !stopped().contains(value) && !isPatched(flag, List.of(value)))
+                .filter(value ->
+                        !wanted.contains(value) && !stopped().contains(value) && !isPatched(flag, List.of(value)))
                 .toList();
     }
 
@@ -207,7 +236,8 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
                 .filter(master -> !text(master).isEmpty())
                 .toList();
         return running(flag, seen).stream()
-                .filter(value -> masters.stream().allMatch(it -> running(flag, it).contains(value)))
+                .filter(value ->
+                        masters.stream().allMatch(it -> running(flag, it).contains(value)))
                 .toList();
     }
 
@@ -222,7 +252,9 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
 
     /** Of a flag's values as the master has them, those that a definition calls this. */
     private List<String> running(String flag, Seen master, String path) {
-        return written(flag, master).stream().filter(it -> asDefined(it).equals(path)).toList();
+        return written(flag, master).stream()
+                .filter(it -> asDefined(it).equals(path))
+                .toList();
     }
 
     private List<String> written(String flag, Seen master) {
@@ -231,7 +263,9 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
             // An issuer that is accepted ahead of signing is in no token without the former ones.
             var issuers = AccountIssuers.in(text(master), fleet.cluster());
             var next = AccountIssuers.of(fleet.cluster()).stream().limit(1).toList();
-            return issuers.stream().filter(it -> it.equals(issuers.getFirst()) || !next.contains(it)).toList();
+            return issuers.stream()
+                    .filter(it -> it.equals(issuers.getFirst()) || !next.contains(it))
+                    .toList();
         }
         if (values.isEmpty()) {
             return USUAL.containsKey(flag) ? List.of(usual(flag)) : AccountIssuers.in(text(master), fleet.cluster());
@@ -252,19 +286,27 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
     }
 
     private static List<String> items(List<String> values) {
-        return values.stream().flatMap(list -> Stream.of(list.split(",", -1))).filter(it -> !it.isEmpty()).toList();
+        return values.stream()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .filter(it -> !it.isEmpty())
+                .toList();
     }
 
     private List<String> wanted(String flag) {
         var given = fleet.cluster().kubeadm().extraArg(APISERVER, flag);
-        return given.isEmpty() ? List.of(usual(flag)) : given.stream().map(this::asDefined).toList();
+        return given.isEmpty()
+                ? List.of(usual(flag))
+                : given.stream().map(this::asDefined).toList();
     }
 
     /** Whether a flag keeps its files, and none of them is one that the definition may change. Then no file needs to be read. */
     private boolean isSame(String flag) {
         var wanted = wanted(flag);
-        return (wanted.equals(running(flag, seen)) || wanted.equals(List.of(usual(flag))) && inUse(flag).isEmpty())
-                && wanted.stream().noneMatch(path -> DefinedFiles.of(seen.host(), fleet.cluster()).containsKey(onHost(path)));
+        return (wanted.equals(running(flag, seen))
+                        || wanted.equals(List.of(usual(flag))) && inUse(flag).isEmpty())
+                && wanted.stream()
+                        .noneMatch(path ->
+                                DefinedFiles.of(seen.host(), fleet.cluster()).containsKey(onHost(path)));
     }
 
     private String onHost(String path) {
@@ -278,19 +320,26 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
     /** The public keys and certificates in the files that the definition names. */
     private Set<String> defined(List<String> paths) {
         var files = DefinedFiles.of(seen.host(), fleet.cluster());
-        return contents(paths.stream().map(this::onHost), path -> Optional.ofNullable(files.get(path))
-                .map(file -> Secret.of(file.content().inline()))
-                .or(() -> read(path)));
+        return contents(
+                paths.stream().map(this::onHost),
+                path -> Optional.ofNullable(files.get(path))
+                        .map(file -> Secret.of(file.content().inline()))
+                        .or(() -> read(path)));
     }
 
     /** The same for the files that the running API server names. */
     private Set<String> present(List<String> paths) {
         var pod = fleet.cluster().binaries().isEmpty();
-        return contents(paths.stream().map(path -> pod ? StaticPod.of(seen, "kube-apiserver").onHost(path) : path), this::read);
+        return contents(
+                paths.stream()
+                        .map(path -> pod ? StaticPod.of(seen, "kube-apiserver").onHost(path) : path),
+                this::read);
     }
 
     private Optional<Secret> read(String path) {
-        return path.startsWith("/") ? Optional.ofNullable(seen.get(Read.secret(path)).secret()) : Optional.empty();
+        return path.startsWith("/")
+                ? Optional.ofNullable(seen.get(Read.secret(path)).secret())
+                : Optional.empty();
     }
 
     private static Set<String> contents(Stream<String> paths, Function<String, Optional<Secret>> file) {
@@ -303,7 +352,9 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
     /** A key that cannot be read matches none, so its use is refused. */
     private static String publicPart(Secret file) {
         try {
-            return file.revealText().contains("PRIVATE KEY") ? ServiceAccountKeys.of(file).publicKey() : file.revealText();
+            return file.revealText().contains("PRIVATE KEY")
+                    ? ServiceAccountKeys.of(file).publicKey()
+                    : file.revealText();
         } catch (BadPemException _) {
             return "";
         }

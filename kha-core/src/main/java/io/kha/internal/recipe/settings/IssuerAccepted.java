@@ -1,8 +1,5 @@
 package io.kha.internal.recipe.settings;
 
-import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Remedies;
-import io.kha.internal.step.Reported;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
@@ -14,11 +11,12 @@ import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
-import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.AccountIssuers;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
@@ -26,6 +24,7 @@ import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -75,7 +74,9 @@ public final class IssuerAccepted extends NamedStep implements MaintenanceStep, 
         var issuers = AccountIssuers.of(cluster);
         var has = AccountIssuers.in(text, cluster);
         var changed = text.isEmpty() ? List.<String>of() : changed(now.seen(seen.host()), now);
-        var refusal = changed.isEmpty() ? Optional.<Decision>empty() : new CredentialsInUse(now.seen(seen.host()), now).refusal();
+        var refusal = changed.isEmpty()
+                ? Optional.<Decision>empty()
+                : new CredentialsInUse(now.seen(seen.host()), now).refusal();
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -102,7 +103,8 @@ public final class IssuerAccepted extends NamedStep implements MaintenanceStep, 
                     fleet,
                     seen.host().name(),
                     CredentialsInUse.flags(cluster).path() + " has no line with --" + AccountIssuers.FLAG,
-                    Remedies.manual("give the flag a line of its own there, with the issuer in use, and ").and(Remedy.RETRY));
+                    Remedies.manual("give the flag a line of its own there, with the issuer in use, and ")
+                            .and(Remedy.RETRY));
         }
         return Decision.change(
                 "a new service account issuer; pods keep their tokens, because " + has.getFirst() + " stays accepted",
@@ -132,7 +134,9 @@ public final class IssuerAccepted extends NamedStep implements MaintenanceStep, 
         return List.of(
                 Unfinished.of(SettingGroup.APISERVER).begin(),
                 HostScript.of("restart-pod", "kube-apiserver")
-                        .defining("manifest_kube-apiserver", List.of("printf", "%s", text.replaceAll("(?m)^ *io\\.kha/restarted:.*\n", "")))
+                        .defining(
+                                "manifest_kube-apiserver",
+                                List.of("printf", "%s", text.replaceAll("(?m)^ *io\\.kha/restarted:.*\n", "")))
                         .awaiting(Awaiting.API.and(Awaiting.NODE))
                         .restarting(seen.host(), cluster)
                         .detached(Duration.ofMinutes(10), ApiLists.REPLACED));

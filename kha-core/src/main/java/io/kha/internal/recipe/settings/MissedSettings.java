@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.settings;
 
-import io.kha.internal.util.FlagValues;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.Unfinished;
@@ -14,6 +13,7 @@ import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.Fleet;
+import io.kha.internal.util.FlagValues;
 import io.kha.step.Seen;
 import java.util.stream.Stream;
 

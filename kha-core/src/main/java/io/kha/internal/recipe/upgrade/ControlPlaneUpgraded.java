@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.upgrade;
 
-import io.kha.internal.util.FlagValues;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -38,6 +37,7 @@ import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;

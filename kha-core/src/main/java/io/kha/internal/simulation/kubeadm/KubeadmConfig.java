@@ -2,12 +2,12 @@ package io.kha.internal.simulation.kubeadm;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
-import io.kha.internal.util.FlagValues;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.internal.util.FlagValues;
 import io.kha.testing.SimulatedHost;
 import java.util.LinkedHashSet;
 import java.util.List;
