@@ -71,10 +71,23 @@ class FailingAddonsTest extends WithSnapshots {
     @Test
     void aChartThatCrashesFailsWithinAMinute_andAnotherImageMendsIt() throws IOException {
         build("units");
-        fleet.crashing(image -> image.endsWith(":broken"));
-        failsSoon(with(chart("broken")), CRASH);
-        says(CRASH, kha.verify(with(chart("broken"))).findings());
-        Converged.to(kha, with(chart("good")));
+        fleet.crashing(image -> image.endsWith(":1.0.0"));
+        failsSoon(with(chart("1.0.0")), CRASH);
+        says(CRASH, kha.verify(with(chart("1.0.0"))).findings());
+        Converged.to(kha, with(chart("1.0.1")));
+    }
+
+    @Test
+    void thePlanAfterAnUnfinishedInstallationNamesTheChangedValue() throws IOException {
+        build("units");
+        fleet.crashing(image -> image.endsWith(":1.0.0"));
+        fails(with(chart("1.0.0")));
+        var plan = kha.plan(with(chart("1.0.1")));
+        says("chart shop values image.tag: 1.0.0 -> 1.0.1", plan.summary());
+        var edit = plan.highlights().stream()
+                .filter(it -> it.subject().equals("addons.install.shop.values.image.tag"))
+                .map(it -> List.of(it.before(), it.after()));
+        assertEquals(List.of(List.of("1.0.0", "1.0.1")), edit.toList());
     }
 
     @Test
@@ -105,8 +118,8 @@ class FailingAddonsTest extends WithSnapshots {
     @Test
     void aLongerTimeoutIsWaitedInFull() throws IOException {
         build("units");
-        fleet.crashing(image -> image.endsWith(":broken"));
-        says(CRASH, fails(with(chart("broken").timeout(Duration.ofMinutes(11)))));
+        fleet.crashing(image -> image.endsWith(":1.0.0"));
+        says(CRASH, fails(with(chart("1.0.0").timeout(Duration.ofMinutes(11)))));
         assertEquals(Duration.ofMinutes(11), waited);
     }
 }

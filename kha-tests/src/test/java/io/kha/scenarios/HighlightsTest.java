@@ -418,6 +418,9 @@ class HighlightsTest {
                 Purpose:  restores the cluster from a backup
                 Effects:  this plan stops the API, and reverts every change since the backup
                             help: power off all former hosts of the cluster that are not in the definition
+                          stops the kubelet on 5 nodes, all at once
+                          stops kube-scheduler, kube-controller-manager on 3 hosts, all at once
+                          restarts etcd, kube-apiserver on 3 hosts, all at once
                 """);
     }
 

@@ -58,7 +58,12 @@ final class Effects {
     private static final Pattern WORKLOAD =
             Pattern.compile("/apis/apps/\\w+/namespaces/([^/]+)/(?:deployment|daemonset|statefulset)s/([^/?]+).*");
 
-    private record Act(String verb, String object) {
+    /** @param again whether it is a restart that follows the one of a restore, and so has a line of its own */
+    private record Act(String verb, String object, boolean again) {
+        Act(String verb, String object) {
+            this(verb, object, false);
+        }
+
         /** A program has one name, as a unit, a container or a pod. */
         Act {
             object =
@@ -70,6 +75,7 @@ final class Effects {
     private final PlanHosts hosts;
     private final Set<Outage> outages;
     private final boolean apiDown;
+    private final boolean restores;
     private final Map<Act, Set<String>> places = new LinkedHashMap<>();
     private final Map<Act, Integer> atOnce = new HashMap<>();
     private final Set<String> newWorkloads = new HashSet<>();
@@ -79,6 +85,8 @@ final class Effects {
         this.hosts = hosts;
         this.outages = Outages.felt(plan);
         this.apiDown = Availability.isApiDown(plan.fleet());
+        this.restores = Stream.of(Outage.RESTORE, Outage.RESTORE_WITHOUT_API, Outage.UNDO)
+                .anyMatch(outages::contains);
     }
 
     static List<Highlight> of(Draft plan, PlanHosts hosts) {
@@ -102,6 +110,7 @@ final class Effects {
     /** The steps of add-ons have no placement of their own. */
     private void add(@Nullable Placement placement, List<PlannedStep> steps) {
         var found = new LinkedHashMap<Act, Set<String>>();
+        boolean again = restores && placement != null && placement.rolling();
         for (var step : steps) {
             var host = hosts.named(step.host());
             var ops = likelyOps(step, plan);
@@ -115,6 +124,8 @@ final class Effects {
                     .map(act -> undecided && act.verb().equals("apply") && !newWorkloads.contains(act.object())
                             ? new Act("compare", act.object())
                             : act)
+                    .map(act -> new Act(
+                            act.verb(), act.object(), again && act.verb().equals("restart")))
                     .forEach(act -> {
                         if (act.verb().equals("delete")) { // an earlier change only prepares the deletion
                             found.remove(new Act("apply", act.object()));
@@ -186,6 +197,10 @@ final class Effects {
 
     private Stream<Act> acts(Op op, Host host) {
         return switch (op) {
+            // A step uses the command where the restart also changes objects of the API.
+            case Op.Exec exec
+            when exec.argv().size() == 3 && exec.argv().subList(0, 2).equals(List.of("systemctl", "restart")) ->
+                unitActs(new Op.Unit(exec.argv().getLast(), Op.Unit.Action.RESTART), host);
             case Op.Exec exec -> commandActs(exec);
             case Op.Unit unit -> unitActs(unit, host);
             case Op.RunContainer(var spec) -> Stream.of(new Act("restart", spec.name()));
@@ -263,20 +278,20 @@ final class Effects {
         var all = new ArrayList<Highlight>();
         outages.forEach(outage -> all.add(effect(
                 "outage", List.of(), outage.warning(plan.fleet().cluster()).what())));
-        // Who loses the whole API need not hear of each program.
-        var total = Stream.of(Outage.RESET, Outage.RESTORE, Outage.RESTORE_WITHOUT_API, Outage.UNDO)
-                .anyMatch(outages::contains);
+        var total = outages.contains(Outage.RESET); // who loses the cluster need not hear of each program
         var alike = new LinkedHashMap<List<Object>, List<Act>>();
         places.keySet().stream()
                 .filter(act -> !where(act).isEmpty()
                         && (!total || List.of("wipe", "drain").contains(act.verb())))
                 .sorted(Comparator.comparingInt(
                                 (Act act) -> ORDER.contains(act.verb()) ? ORDER.indexOf(act.verb()) : ORDER.size())
+                        .thenComparing(Act::again)
                         // A summary has few lines, and these tell whether the API stays.
                         .thenComparing(act ->
                                 !act.object().equals(APISERVER) && !act.object().equals("etcd")))
                 .forEach(act -> alike.computeIfAbsent(
-                                List.of(act.verb(), where(act), pace(act), remark(act)), _ -> new ArrayList<>())
+                                List.of(act.verb(), act.again(), where(act), pace(act), remark(act)),
+                                _ -> new ArrayList<>())
                         .add(act));
         for (var acts : alike.values()) {
             var first = acts.getFirst();
@@ -286,7 +301,10 @@ final class Effects {
                     first.verb(),
                     objects.stream().filter(object -> !object.isEmpty()).toList(),
                     paced || INSTANT.contains(first.verb()) ? where(first) : List.of(),
-                    text(first, Lists.few(objects)) + (paced ? pace(first) : "") + remark(first)));
+                    (first.again() ? "afterwards " : "")
+                            + text(first, Lists.few(objects))
+                            + (paced ? pace(first) : "")
+                            + remark(first)));
         }
         all.addAll(new NodeEffects(plan, hosts).highlights());
         if (!endingPods().isEmpty()) {
@@ -369,6 +387,7 @@ final class Effects {
 
     private String remark(Act act) {
         var away = apiDown
+                || restores
                 || Stream.of(Outage.APISERVER_RESTART, Outage.ENDPOINT_RESTART, Outage.ETCD_RESTART)
                         .anyMatch(outages::contains);
         var stays = !away && atOnce.getOrDefault(act, 1) == 1 ? "; the API stays available" : "";

@@ -75,14 +75,16 @@ public final class Highlights {
             if (history.newest()
                     .filter(entry -> entry.operation().equals("build"))
                     .isPresent()) {
-                return resumed(history, form);
+                return resumed(history, form, plan.fleet());
             }
             var since = history.newest().stream()
                     .flatMap(begun -> Edits.between(begun.form(), form).stream())
                     .toList();
             if (!since.isEmpty()) {
                 var begun = named(history.newest().orElseThrow());
-                return Lists.with(since, said("unfinished", begun + " is unfinished, and had another definition"));
+                return Lists.with(
+                        ValueEdits.in(since, plan.fleet()),
+                        said("unfinished", begun + " is unfinished, and had another definition"));
             }
             var seen = seenOnHosts(plan, hosts);
             var none = said(
@@ -92,7 +94,7 @@ public final class Highlights {
         }
         var last = history.applied().orElseThrow();
         var edits = Edits.between(last.form(), form);
-        var all = new ArrayList<>(ValueEdits.in(edits, plan.fleet()));
+        var all = new ArrayList<>(detailed(edits, history, form, plan.fleet()));
         all.addAll(reverted(edits, form, history, plan.fleet()));
         if (refused) {
             return List.copyOf(all);
@@ -123,11 +125,22 @@ public final class Highlights {
     }
 
     /** A host that an unfinished build has not reached is no edit. */
-    private static List<Highlight> resumed(History history, NormalForm form) {
+    private static List<Highlight> resumed(History history, NormalForm form, Fleet fleet) {
         var first = history.entries().getLast();
         return Lists.concat(
                 List.of(said("unfinished", "continues the unfinished build of " + named(first))),
-                Edits.between(first.form(), form));
+                detailed(Edits.between(first.form(), form), history, form, fleet));
+    }
+
+    /** An unfinished apply may have made something that these edits add as a whole. The edits since then say what changes in it. */
+    private static List<Highlight> detailed(List<Highlight> edits, History history, NormalForm form, Fleet fleet) {
+        var within = history.newest().filter(entry -> !entry.ended()).stream()
+                .flatMap(begun -> Edits.between(begun.form(), form).stream())
+                .filter(later -> edits.stream()
+                        .anyMatch(edit ->
+                                edit.before().isEmpty() && later.subject().startsWith(edit.subject() + ".")))
+                .filter(later -> edits.stream().noneMatch(edit -> edit.subject().equals(later.subject())));
+        return ValueEdits.in(Lists.concat(edits, within.toList()), fleet);
     }
 
     /** A definition also takes back what the last apply has changed before it failed. */

@@ -18,6 +18,9 @@ public interface Observer {
     /** A host is about to run a program: for an operation, a wait or a read, or with nobody waiting for it any more. */
     default void runs(SimulatedHost host, List<String> argv) {}
 
+    /** A unit, a container or a static pod that ran is started anew. */
+    default void restarted(SimulatedHost host, String program) {}
+
     /** These programs of a host are down, for a restart that takes time. */
     default void restarting(SimulatedHost host, List<String> programs) {}
 

@@ -23,6 +23,7 @@ public final class Restarts {
     /** Keeps these programs of a host down for that time, and shows the fleet to its observer meanwhile. */
     public static void of(SimulatedHost host, Collection<String> programs) {
         var fleet = FleetParts.of(host);
+        programs.forEach(program -> fleet.observer().restarted(host, program));
         var serving = BOTH.stream().filter(programs::contains).toList();
         if (!fleet.restarts.time.isZero() && !serving.isEmpty()) {
             whileDown(fleet, Map.of(host.name(), serving), () -> {
