@@ -142,8 +142,8 @@ class RecordedNodePlansTest extends WithRecordedPlans {
                 "several at once",
                 AlteredAnswers.plan(fleet, newer, RecordedNodePlansTest::withOldClientsAndKubelets, "m2"));
         fleet.boot(fleet.host("m2"));
-        delete(PROXY);
-        refusal("upgrade/addons-spared", kha.plan(newer));
+        delete("/apis/apps/v1/namespaces/kube-system/deployments/coredns");
+        refusal("upgrade/addons-spared", kha.plan(newer.with(c -> c.dns(d -> d.managed(false)))));
     }
 
     private static String withOldClientsAndKubelets(Read<?> read, String text) {

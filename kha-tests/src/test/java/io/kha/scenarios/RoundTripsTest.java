@@ -77,13 +77,13 @@ class RoundTripsTest {
         }
         assertEquals("""
                 plan of bare hosts: m1 1, m2 1, m3 1, w1 1
-                its apply: API 56, m1 10, m2 11, m3 10, w1 4
-                plan with nothing to do: API 22, m1 1, m2 1, m3 1, w1 1
-                the same and its apply: API 22, m1 1, m2 1, m3 1, w1 1
-                the first plan applied again: API 19, m1 2, m2 2, m3 2, w1 2
-                verify: API 27, m1 1, m2 1, m3 1, w1 1
-                status: API 30, m1 1, m2 1, m3 1, w1 1
-                apply of one changed file: API 19, m1 4, m2 4, m3 4, w1 3
+                its apply: API 60, m1 10, m2 11, m3 10, w1 4
+                plan with nothing to do: API 28, m1 1, m2 1, m3 1, w1 1
+                the same and its apply: API 28, m1 1, m2 1, m3 1, w1 1
+                the first plan applied again: API 21, m1 2, m2 2, m3 2, w1 2
+                verify: API 35, m1 1, m2 1, m3 1, w1 1
+                status: API 38, m1 1, m2 1, m3 1, w1 1
+                apply of one changed file: API 21, m1 4, m2 4, m3 4, w1 3
                 """, said.toString());
     }
 

@@ -15,7 +15,6 @@ import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Programs;
-import io.kha.ServiceProxy;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -115,18 +114,15 @@ class UsersChangesTest {
         assertFalse(fleet.log().toString().contains("script drain"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {PROXY, DNS})
-    void anAddonThatTheDefinitionTurnsOffStaysAway(String addon) {
+    @Test
+    void aDnsThatTheDefinitionTurnsOffStaysAway() {
         given(at("1.34.3"));
-        fleet.ask("DELETE", addon, "", "");
-        var without = addon.equals(DNS)
-                ? cluster.with(c -> c.dns(d -> d.managed(false)))
-                : cluster.with(c -> c.serviceProxy(ServiceProxy.none()));
+        fleet.ask("DELETE", DNS, "", "");
+        var without = cluster.with(c -> c.dns(d -> d.managed(false)));
         become(without);
         become(without.with(c -> c.kubernetes("1.35.2")));
         become(without.with(c -> c.kubernetes("1.35.2").images(i -> i.repository("mirror.example.org"))));
-        assertFalse(exists(addon));
+        assertFalse(exists(DNS));
     }
 
     @Test

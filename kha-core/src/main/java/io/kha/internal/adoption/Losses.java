@@ -173,12 +173,14 @@ public final class Losses {
                 found.machines(),
                 "upgrade them by their MachineDeployments, after the control plane");
         if (found.kubelet().path("serverTLSBootstrap").asBoolean(false)) {
-            all.add(Diagnostic.warning(
-                            "kubelet-config",
-                            "the kubelets request their serving certificates (serverTLSBootstrap)",
-                            "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate expires")
-                    .withDetail(". ", "kha does not approve these CSRs")
-                    .withDetail(". ", "Without a certificate, `kubectl logs` and `kubectl exec` fail"));
+            all.add(
+                    Diagnostic.warning(
+                                    "kubelet-config",
+                                    "the kubelets request their serving certificates (serverTLSBootstrap)",
+                                    "run an approver in the cluster, or apply a plan before a certificate expires")
+                            .withDetail(
+                                    ". ",
+                                    "kha does not approve these CSRs, but an apply signs a certificate that is missing or due"));
         }
     }
 

@@ -275,7 +275,9 @@ public enum StepId {
     RUNTIME_DOCKER_PROXY(maintains(RUNTIME, YIELDS_TO_JOINS)), RUNTIME_IPC(builds(RUNTIME)),
     RUNTIME_PROGRAMS(builds(RUNTIME)), RUNTIME_READY(vital(RUNTIME)), RUNTIME_SETTINGS(builds(RUNTIME)),
     RUNTIME_SETTINGS_USED(builds(RUNTIME)),
-    SETTINGS_ADDONS(configures(CONFIGURATION)), SETTINGS_DROPPED_FILES(maintains(CONFIGURATION).inRestore(LEFT)
+    SETTINGS_ADDONS(configures(CONFIGURATION)
+            .harmless("kubeadm makes only the objects that are missing", "script put-back-addon")),
+    SETTINGS_DROPPED_FILES(maintains(CONFIGURATION).inRestore(LEFT)
             .harmless("a copy and its line in the list go only after the file has been restored from it", "remove /var/lib/kha/originals-*", "write /var/lib/kha/originals", "remove /var/lib/kha/originals")
             .namesLosses("run rm -rf /etc/kubernetes/files/*", "remove *")),
     SETTINGS_ENDPOINT(vital(CONFIGURATION).gives(NEW_ENDPOINT)),

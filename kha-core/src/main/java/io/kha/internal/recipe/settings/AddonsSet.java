@@ -93,13 +93,14 @@ public final class AddonsSet extends SettingsStep implements Reviewer, NamedStep
                 || !ControlPlane.existing(now).equals(Optional.of(master))) {
             return List.of();
         }
-        // Without a step on the API, nothing has asked for the objects.
-        return Known.orElse(
-                        () -> now.seen(Fleet.API)
-                                        .api(addon.path(addon.workload()))
-                                        .status()
-                                < 500,
-                        false)
+        // A plan without the steps on the API does not ask for the objects. An apply asks again after each change.
+        return fleet.isApplying()
+                        || Known.orElse(
+                                () -> now.seen(Fleet.API)
+                                                .api(addon.path(addon.workload()))
+                                                .status()
+                                        < 500,
+                                false)
                 ? Known.asked(() -> addon.missing(now.seen(Fleet.API), now.cluster()))
                         .orElse(List.of())
                 : List.of();
