@@ -112,7 +112,7 @@ class HiddenDriftTest {
         fleet.host("m2").write(APISERVER, fleet.host("m1").text(APISERVER));
         new HandEdit("w1", HandEdit.CONFIG, "", "", "\\z", " maxPods: [200\n").make(fleet);
         try (var kha = Built.kha(fleet)) {
-            says(drift(kha, CLUSTER), "--advertise-address was set by hand", "config.yaml is not valid YAML");
+            says(drift(kha, CLUSTER), "has the address of m1 in --advertise-address", "config.yaml is not valid YAML");
             says(kha.plan(CLUSTER).errors(), APISERVER + " is a copy");
             fleet.host("m2").delete(APISERVER);
             fleet.host("w1").delete(HandEdit.CONFIG);
