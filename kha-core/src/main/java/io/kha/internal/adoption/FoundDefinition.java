@@ -14,6 +14,7 @@ import io.kha.Pki;
 import io.kha.Programs;
 import io.kha.Version;
 import io.kha.Wording;
+import io.kha.internal.checks.Judgement;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.EncryptionConfig;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Makes the definition of a cluster that has no {@link Obstacles}. */
@@ -178,8 +178,7 @@ public final class FoundDefinition {
 
     private static Map<String, String> commonFlags(List<NodeFiles> nodes) {
         var common = nodes.getFirst().kubeletFlags();
-        common.keySet()
-                .removeAll(Set.of("address", "node-ip", "provider-id")); // those of a single node suit no second one
+        common.entrySet().removeIf(flag -> Judgement.isOfOneKubelet(flag.getKey(), flag.getValue()));
         nodes.forEach(node -> common.entrySet().retainAll(node.kubeletFlags().entrySet()));
         return common;
     }
