@@ -99,11 +99,14 @@ class IssuerChangeTest {
         assertIssuers(USUAL, "https://id.example.org", OWN);
         tokens.assertNoneWasRefused();
 
-        apply(with(k -> k.stopAccepting(OWN)));
+        // Pods still hold tokens of this issuer, so dropping it now cuts them off.
+        cluster = with(k -> k.stopAccepting(OWN));
+        kha.apply(kha.plan(cluster)).orThrow();
         assertIssuers(USUAL, "https://id.example.org");
         tokens.look();
         assertFalse(tokens.refusals.isEmpty());
-        Converged.check(kha, with(k -> k.stopAccepting(new String[0])));
+        assertTrue(kha.verify(cluster).findings().toString().contains("refuses the tokens"));
+        assertTrue(kha.plan(with(k -> k.stopAccepting(new String[0]))).isUpToDate());
     }
 
     @ParameterizedTest

@@ -121,8 +121,9 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
     public void addTo(ObjectNode stored, String program) {
         var path = FoundCluster.pointer(program);
         flags(program).forEach((flag, value) -> {
-            if (value.equals(
-                    KubeadmSettings.arguments(stored.at(path + "/extraArgs")).get(flag))) {
+            // The first value of a repeated flag is enough, because kha's patch adds the others.
+            var has = KubeadmSettings.arguments(stored.at(path + "/extraArgs")).get(flag);
+            if (value.equals(has) || FlagValues.split(value).getFirst().equals(has)) {
                 return;
             }
             if (asText(stored.path("apiVersion")).matches(".*/v1beta[123]")) {
