@@ -113,7 +113,7 @@ class HiddenDriftTest {
         new HandEdit("w1", HandEdit.CONFIG, "", "", "\\z", " maxPods: [200\n").make(fleet);
         try (var kha = Built.kha(fleet)) {
             says(drift(kha, CLUSTER), "has the address of m1 in --advertise-address", "config.yaml is not valid YAML");
-            says(kha.plan(CLUSTER).errors(), APISERVER + " is a copy");
+            says(kha.plan(CLUSTER).errors(), APISERVER + " has the address of m1");
             fleet.host("m2").delete(APISERVER);
             fleet.host("w1").delete(HandEdit.CONFIG);
             Converged.to(kha, CLUSTER);

@@ -66,6 +66,18 @@ public final class DriftReview {
                 .filter(StepId.KUBEADM_JOIN_STACKED::is)
                 .anyMatch(step -> !Known.orElse(
                         () -> Roles.isMaster(fleet.seen(fleet.cluster().host(step.host()))), false));
+        // Another master's manifest is refused even by an empty plan, which would otherwise pass for a repair.
+        var copies = fleet.answering(fleet.cluster().masters()).stream()
+                .filter(_ -> !restores && Trait.PLACES_FILES_OF_FLAGS.isIn(plan.recipe()))
+                .flatMap(master -> Known.orElse(
+                                () -> new HarmfulFlags(fleet.seen(master), fleet).ofOtherMasters(rewrite),
+                                List.<Drift>of())
+                        .stream()
+                        .map(it -> Reported.error(fleet, master.name(), it.sentence(), it.remedy())))
+                .toList();
+        if (!copies.isEmpty()) {
+            return copies;
+        }
         return each(
                 plan,
                 (seen, ops) -> InvalidFiles.on(seen, fleet, rewrite).stream()
