@@ -14,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the scripts that look at a host's keys and tokens, with a real openssl. */
 class CredentialScriptsTest {
@@ -22,6 +24,7 @@ class CredentialScriptsTest {
             pair() { openssl req -x509 -newkey "${@:2}" -nodes -subj /CN=$1 -keyout $1.key -out $1.crt 2>/dev/null; }
             pair ca rsa:2048; pair ec ec -pkeyopt ec_paramgen_curve:prime256v1
             openssl pkey -in ca.key -pubout -out sa.pub
+            for name in ca ec; do openssl pkey -in $name.key -traditional -out $name-old.key; done
             : >empty.key; head -c 300 ca.key >cut.key; cat ca.key ca.crt >both.crt
             printf 'server: x\\n  client-certificate-data: %s\\n  client-key-data: %s\\n' $(cat ca.crt ca.key | base64 -w0) $(base64 -w0 ca.key) >../admin.conf
             cd ../../..
@@ -45,9 +48,10 @@ class CredentialScriptsTest {
         assumeTrue(bash("command -v openssl").exit() == 0, "openssl is missing");
     }
 
-    @Test
-    void onlyPublicPartsArePrinted() throws Exception {
-        var ran = publicKeys("");
+    @ParameterizedTest
+    @ValueSource(strings = {"", "openssl() { return 1; }"})
+    void onlyPublicPartsArePrinted(String setup) throws Exception {
+        var ran = publicKeys(setup);
         assertEquals(0, ran.exit(), ran.output());
         for (var name : List.of("ca", "ec")) {
             var certificate = CertificateText.read(
@@ -59,6 +63,7 @@ class CredentialScriptsTest {
             assertEquals(
                     List.of(base64.encodeToString(certificate.getPublicKey().getEncoded())),
                     ran.values(name + ".key", "key"));
+            assertEquals(ran.values(name + ".key", "key"), ran.values(name + "-old.key", "key"));
         }
         assertEquals(ran.values("ca.key", "key"), ran.values("sa.pub", "public"));
         assertEquals(ran.values("ca.key", "key"), ran.values("admin.conf", "key"));
@@ -75,12 +80,14 @@ class CredentialScriptsTest {
     }
 
     @Test
-    void anOpensslThatFailsCallsNoKeyDamaged() throws Exception {
-        assertNotEquals(0, publicKeys("openssl() { return 1; }").exit());
+    void withoutOpenssl_aKeyOfAnotherKindIsNotCalledDamaged() throws Exception {
+        var other = "openssl genpkey -algorithm ed25519 -out etc/kubernetes/pki/other.key; ";
+        assertNotEquals(0, publicKeys(other + "openssl() { return 1; }").exit());
     }
 
-    @Test
-    void onlyATokenThatIsRefusedEachTimeIsReported() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "command() { false; }; timeout() { :; }"})
+    void onlyATokenThatIsRefusedEachTimeIsReported(String withoutOpenssl) throws Exception {
         var pods = """
                 pod() {
                   mkdir -p pods/$1/{containers/$2,volumes/kubernetes.io~projected/access}
@@ -89,20 +96,21 @@ class CredentialScriptsTest {
                 }
                 pod a kube-proxy stale; pod b coredns good; pod c web stale; pod d kube-flannel unbound; pod e coredns late
                 sleep() { :; }
-                timeout() {
-                  case $(cat) in
+                curl() {
+                  case "$* $(cat)" in
                     *'Bearer stale'*) status=401 ;;
                     */nodes*'Bearer unbound'*) status=403 ;;
                     *'Bearer late'*) if mkdir asked; then status=403; else status=200; fi ;;
                     *) status=200 ;;
                   esac
-                  printf 'HTTP/1.0 %s Words\\r\\n\\r\\n' $status
+                  printf $status
                 }
+                timeout() { printf 'HTTP/1.0 %s Words\\r\\n\\r\\n' "$(curl)"; }
                 set -- 127.0.0.1:6443 .
                 """;
         assertEquals(
                 List.of("401 kube-system a", "403 kube-system d"),
-                bash(pods + Templates.text("pod-tokens"))
+                bash(pods + withoutOpenssl + "\n" + Templates.text("pod-tokens"))
                         .output()
                         .lines()
                         .sorted()
