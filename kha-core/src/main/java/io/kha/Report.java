@@ -122,6 +122,13 @@ public record Report(
                 + Shown.counted(findings.size(), "finding");
     }
 
+    /** The root cause, unless the state's reason ends with the same words. */
+    Optional<String> untoldCause() {
+        return rootCause
+                .map(Diagnostic::what)
+                .filter(what -> health.stream().noneMatch(it -> it.reason().endsWith(what)));
+    }
+
     String verdict() {
         return counts() + health.map(it -> "; " + it).orElse("");
     }
@@ -149,7 +156,8 @@ public record Report(
     @Override
     public String toString() {
         var lines = new ArrayList<>(List.of(verdict()));
-        rootCause.ifPresent(it -> lines.addAll(List.of("cause: " + it.what(), "next: " + it.remedy())));
+        untoldCause().ifPresent(it -> lines.add("cause: " + it));
+        rootCause.ifPresent(it -> lines.add("next: " + it.remedy()));
         groups.forEach(it -> lines.add(it.toString()));
         if (!leaders.isEmpty()) {
             lines.add(leaders);

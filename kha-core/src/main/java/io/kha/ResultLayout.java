@@ -105,7 +105,7 @@ final class ResultLayout {
         var next = report.rootCause().map(ResultLayout::next).orElse(List.of());
         text.append('\n');
         if (!next.isEmpty()) {
-            text.append("  cause: " + report.rootCause().orElseThrow().what() + "\n");
+            report.untoldCause().ifPresent(it -> text.append("  cause: " + it + "\n"));
             text.append(ProblemLayout.items("  next: ", next));
         }
         text.append(groups.isEmpty() ? "  " : "\n");

@@ -48,7 +48,14 @@ final class Converged {
     static void check(Kha kha, Cluster wanted) {
         var again = kha.plan(wanted);
         assertTrue(again.isUpToDate(), again::diff);
-        assertEquals(List.of(), kha.verify(wanted).findings());
+        assertEquals(List.of(), found(kha, wanted));
+    }
+
+    /** The findings, without the one that every etcd of two members has. */
+    static List<Diagnostic> found(Kha kha, Cluster cluster) {
+        return kha.verify(cluster).findings().stream()
+                .filter(it -> !it.what().startsWith("etcd has two members"))
+                .toList();
     }
 
     /** Applies a saved plan again and again, while some operations fail at their first attempt; all with {@code -Dkha.stride=1}. Runs a check after every failure. */

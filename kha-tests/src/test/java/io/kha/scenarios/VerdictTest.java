@@ -118,6 +118,18 @@ class VerdictTest {
     }
 
     @Test
+    void twoEtcdMembersHaveAFindingAndACode() {
+        var two = CLUSTER.with(c -> c.masters(HOSTS.subList(1, 3)).leaving(HOSTS.subList(0, 1)));
+        fleet.crash(fleet.host("h1"));
+        kha.apply(kha.plan(two)).orThrow();
+        var report = is(two, State.DEGRADED);
+        says(report.findings().getFirst(), "etcd has two members", "add a third");
+        assertEquals(
+                ErrorCode.ETCD_PROBLEM,
+                assertThrows(KhaException.class, report::orThrow).code());
+    }
+
+    @Test
     void anEditDiffersUntilItIsApplied() {
         var key = Secret.of(Base64.getEncoder()
                 .encodeToString("0123456789abcdefghijklmnopqrstuv".getBytes(java.nio.charset.StandardCharsets.UTF_8)));
@@ -150,6 +162,7 @@ class VerdictTest {
         fleet.hosts().forEach(host -> HostParts.of(host).login = login);
         var report = is(CLUSTER, State.UNKNOWN);
         assertEquals(1, report.groups().size(), report::toString);
+        List.of(report, Messages.of(report)).forEach(text -> lacks(text, "cause: "));
         var status = kha.status(CLUSTER);
         var plan = kha.plan(CLUSTER);
         for (var said : List.of(report.findings(), report, status, Metrics.of(status), plan.problems())) {
