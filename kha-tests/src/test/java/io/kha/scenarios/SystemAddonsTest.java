@@ -43,8 +43,6 @@ class SystemAddonsTest {
 
     @ParameterizedTest
     @CsvSource({
-        APPS + "deployments/coredns, the cluster has no DNS",
-        APPS + "daemonsets/kube-proxy, the cluster has no kube-proxy",
         SYSTEM + "services/kube-dns, the Service kube-system/kube-dns is missing",
         SYSTEM + "configmaps/kube-proxy, the ConfigMap kube-system/kube-proxy is missing",
         SYSTEM + "serviceaccounts/coredns, the ServiceAccount kube-system/coredns is missing",
@@ -55,6 +53,15 @@ class SystemAddonsTest {
         assertTrue(fleet.ask("DELETE", path, "", "").found());
         follow(degraded(finding));
         assertTrue(fleet.ask("GET", path, "", "").found());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"deployments/coredns, DNS, dns.managed", "daemonsets/kube-proxy, kube-proxy, serviceProxy"})
+    void aRemovedWorkloadIsAnError_butNoPlanInstallsIt(String path, String name, String setting) {
+        fleet.ask("DELETE", APPS + path, "", "");
+        var said = degraded("the cluster has no " + name).findings().toString();
+        assertTrue(said.contains("kubeadm init phase addon") && said.contains(setting), said);
+        assertTrue(kha.plan(CLUSTER).isUpToDate());
     }
 
     @Test
@@ -84,13 +91,10 @@ class SystemAddonsTest {
     }
 
     @Test
-    void noCoreDnsIsPutBesideAnotherDns() {
-        fleet.ask("DELETE", APPS + "deployments/coredns", "", "");
-        fleet.ask(
-                "PATCH",
-                SYSTEM + "services/kube-dns",
-                "application/merge-patch+json",
-                "{\"spec\": {\"selector\": {\"k8s-app\": \"mine\"}}}");
+    void aChartsCoreDnsKeepsItsOwnRoles() {
+        var labels = "{\"metadata\": {\"labels\": {\"app.kubernetes.io/managed-by\": \"Helm\"}}}";
+        fleet.ask("PATCH", APPS + "deployments/coredns", "application/merge-patch+json", labels);
+        fleet.ask("DELETE", RBAC + "clusterroles/system:coredns", "", "");
         assertTrue(kha.plan(CLUSTER).isUpToDate());
     }
 

@@ -69,10 +69,14 @@ class UsersChangesTest {
         kha.close();
     }
 
-    private void become(Cluster wanted) {
+    private void reach(Cluster wanted) {
         kha.apply(confirmed(kha.plan(wanted))).orThrow();
         var again = kha.plan(wanted);
         assertTrue(again.isUpToDate(), again::diff);
+    }
+
+    private void become(Cluster wanted) {
+        reach(wanted);
         assertTrue(kha.verify(wanted).healthy(), () -> kha.verify(wanted).toString());
     }
 
@@ -114,15 +118,14 @@ class UsersChangesTest {
         assertFalse(fleet.log().toString().contains("script drain"));
     }
 
-    @Test
-    void aDnsThatTheDefinitionTurnsOffStaysAway() {
+    @ParameterizedTest
+    @ValueSource(strings = {PROXY, DNS})
+    void aRemovedAddonStaysAway(String addon) {
         given(at("1.34.3"));
-        fleet.ask("DELETE", DNS, "", "");
-        var without = cluster.with(c -> c.dns(d -> d.managed(false)));
-        become(without);
-        become(without.with(c -> c.kubernetes("1.35.2")));
-        become(without.with(c -> c.kubernetes("1.35.2").images(i -> i.repository("mirror.example.org"))));
-        assertFalse(exists(DNS));
+        fleet.ask("DELETE", addon, "", "");
+        reach(at("1.35.2"));
+        reach(at("1.35.2").with(c -> c.images(i -> i.repository("mirror.example.org"))));
+        assertFalse(exists(addon));
     }
 
     @Test
@@ -166,9 +169,10 @@ class UsersChangesTest {
         says(problems, "kube-proxy: kubeadm 1.31.2 reverts your changes to nodeSelector:");
 
         fleet.ask("DELETE", PROXY, "", "");
+        says(kha.plan(newer).errors(), "`kubectl -n kube-system delete configmap kube-proxy`");
         fleet.ask("DELETE", MAPS + "kube-proxy", "", "");
-        become(newer);
-        assertTrue(exists(PROXY), "the definition has it");
+        reach(newer);
+        assertFalse(exists(PROXY));
         says(get(DNS), "170Mi");
     }
 

@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Dns;
 import io.kha.internal.adoption.AddonEdits;
-import io.kha.internal.model.SystemAddon;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
@@ -51,14 +50,9 @@ public final class AddonsSpared extends FixedReadsStep implements MaintenanceSte
 
     private static List<Addon> addons(Fleet fleet) {
         return applies(fleet.cluster()) && Pending.upgrade(fleet) && fleet.answers(Fleet.API)
-                ? Stream.of(
-                                Addon.of("kube-proxy", "DaemonSet", AddonScripts.KUBE_PROXY, fleet),
-                                Addon.of("coredns", "Deployment", AddonScripts.DNS, fleet))
-                        // An apply puts back what the definition has, with or without an upgrade.
-                        .filter(it -> it.workload().isPresent()
-                                || !(it.kind().equals("DaemonSet") ? SystemAddon.KUBE_PROXY : SystemAddon.DNS)
-                                        .isWanted(fleet.cluster()))
-                        .toList()
+                ? List.of(
+                        Addon.of("kube-proxy", "DaemonSet", AddonScripts.KUBE_PROXY, fleet),
+                        Addon.of("coredns", "Deployment", AddonScripts.DNS, fleet))
                 : List.of();
     }
 

@@ -1,12 +1,10 @@
 # plan: have kubeadm make the missing objects of $1 again
-# The other arguments are the kinds of those objects. The rest stays as the user has it, except before 1.25, where kubeadm cannot print them.
+# The other arguments are the kinds of those objects. The rest stays as the user has it.
 addon=$1
 shift
 
 put_back() {
-  local help objects
-  help=$(kubeadm init phase addon "$addon" --help) || return
-  [[ $help = *--print-manifest* ]] || { phase addon "$addon"; return; }
+  local objects
   objects=$(phase addon "$addon" --print-manifest) || return
   printf '%s\n---\n' "$objects" | awk -v kinds=" $* " '
     /^---/ { if (wanted) printf "---\n%s", text; text = ""; wanted = 0; next }

@@ -5,10 +5,8 @@ import io.kha.Diagnostic;
 import io.kha.Diagnostic.Severity;
 import io.kha.Host;
 import io.kha.Wording;
-import io.kha.internal.model.SystemAddon;
 import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.internal.remedy.Remedies;
-import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ClassifyingCheck;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Finding;
@@ -149,13 +147,6 @@ abstract class ApiCheck implements ClassifyingCheck, NeedsControlPlane {
         void warning(Kind kind, String host, String what, String remedy) {
             all.add(new Finding(Diagnostic.finding(Severity.WARNING, check, host, what, remedy), kind));
         }
-    }
-
-    /** How to get an add-on back. */
-    static Remedies gettingBack(SystemAddon addon, Fleet fleet) {
-        return fleet.cluster().binaries().isPresent() || addon.isPutBack(fleet.cluster())
-                ? Remedy.APPLY.as("apply the cluster")
-                : installing(addon.toString(), fleet.answering(fleet.cluster().masters()));
     }
 
     /** How to install an add-on of kubeadm by hand. Without the stored configuration it would get kubeadm's default subnets, endpoint and images. */

@@ -1,10 +1,10 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cni;
-import io.kha.internal.model.SystemAddon;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Fleet;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
@@ -28,17 +28,14 @@ final class DnsPods extends ApiCheck {
                 .filter(pod -> !Pods.ended(pod))
                 .toList();
         if (pods.isEmpty()) {
-            findings.error(
-                    "",
-                    "the cluster has no DNS: pods cannot resolve names",
-                    gettingBack(SystemAddon.DNS, fleet)
-                            .or(KeyEdits.set(
-                                            cluster.binaries().isPresent() ? "binaries.withoutDns" : "dns.managed",
-                                            cluster.binaries().isPresent())
-                                    .as("if you run a DNS of your own, say so in the definition with "
-                                            + (cluster.binaries().isPresent()
-                                                    ? "binaries.withoutDns"
-                                                    : "dns.managed: false"))));
+            boolean binaries = cluster.binaries().isPresent();
+            var install = binaries
+                    ? Remedy.APPLY.as("apply the cluster")
+                    : installing("coredns", fleet.answering(cluster.masters()));
+            var own = KeyEdits.set(binaries ? "binaries.withoutDns" : "dns.managed", binaries)
+                    .as("if you run a DNS of your own, say so in the definition with "
+                            + (binaries ? "binaries.withoutDns" : "dns.managed: false"));
+            findings.error("", "the cluster has no DNS: pods cannot resolve names", install.or(own));
         }
         if (CloudInitialized.isAwaited(api, fleet)
                 && DnsNodes.of(api).isEmpty()

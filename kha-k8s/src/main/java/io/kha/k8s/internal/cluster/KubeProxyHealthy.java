@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.internal.model.SystemAddon;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.Fleet;
@@ -37,17 +38,21 @@ final class KubeProxyHealthy extends ApiCheck {
                             "plan the cluster: if kube-proxy was reinstalled, the plan deletes it, and otherwise the plan explains how to migrate away from kube-proxy"));
             return;
         }
-        if (config.isEmpty() || daemonSet.isEmpty()) {
+        var install = installing("kube-proxy", fleet.answering(cluster.masters()));
+        if (daemonSet.isEmpty()) {
             findings.error(
                     "",
-                    daemonSet.isEmpty()
-                            ? "the cluster has no kube-proxy: Services get no rules"
-                            : "the ConfigMap kube-system/kube-proxy is missing, so no new pod of kube-proxy can start",
-                    gettingBack(SystemAddon.KUBE_PROXY, fleet)
-                            .or(
-                                    KeyEdits.set("serviceProxy", "none")
-                                            .as(
-                                                    "if the network replaces kube-proxy, set serviceProxy none in the definition")));
+                    "the cluster has no kube-proxy",
+                    Remedies.of("unless the network replaces it, ", install)
+                            .or(KeyEdits.set("serviceProxy", "none")
+                                    .as("if it does, set serviceProxy none in the definition")));
+            return;
+        }
+        if (config.isEmpty()) {
+            findings.error(
+                    "",
+                    "the ConfigMap kube-system/kube-proxy is missing, so no new pod of kube-proxy can start",
+                    SystemAddon.KUBE_PROXY.isPutBack(cluster) ? Remedy.APPLY.as("apply the cluster") : install);
             return;
         }
         var server = KubeProxyEndpoint.server(cluster);

@@ -302,16 +302,16 @@ class ChecksTest {
         var given = healthy().absent(KubeProxyEndpoint.CONFIG_MAP);
         assertEquals(
                 List.of(
-                        "ERROR kube-proxy/healthy: the ConfigMap kube-system/kube-proxy is missing, so no new pod of kube-proxy can start: apply the cluster;"
-                                + " if the network replaces kube-proxy, set serviceProxy none in the definition"),
+                        "ERROR kube-proxy/healthy: the ConfigMap kube-system/kube-proxy is missing, so no new pod of kube-proxy can start: apply the cluster"),
                 found(new KubeProxyHealthy(), given));
     }
 
     @Test
     void dnsIsMissingOrDown() {
         assertEquals(
-                List.of("ERROR dns/pods: the cluster has no DNS: pods cannot resolve names: apply the cluster;"
-                        + " if you run a DNS of your own, say so in the definition with dns.managed: false"),
+                List.of("ERROR dns/pods: the cluster has no DNS: pods cannot resolve names: "
+                        + ApiCheck.installing("coredns", List.of()).text(Wording.JAVA)
+                        + "; if you run a DNS of your own, say so in the definition with dns.managed: false"),
                 found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1")))));
         assertEquals(
                 List.of("WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: run `kubectl -n kube-system"
@@ -546,8 +546,9 @@ class ChecksTest {
         var evicted = ApiDocs.pod("coredns-2", "m2", "kube-dns", false).replace("\"Running\"", "\"Failed\"");
         assertEquals(List.of(), found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of(), evicted))));
         assertEquals(
-                List.of("ERROR dns/pods: the cluster has no DNS: pods cannot resolve names: apply the cluster;"
-                        + " if you run a DNS of your own, say so in the definition with dns.managed: false"),
+                List.of("ERROR dns/pods: the cluster has no DNS: pods cannot resolve names: "
+                        + ApiCheck.installing("coredns", List.of()).text(Wording.JAVA)
+                        + "; if you run a DNS of your own, say so in the definition with dns.managed: false"),
                 found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1"), evicted))));
     }
 
