@@ -131,10 +131,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
 
     /** Adds a finding for an etcd of two members, which degrades a cluster although nothing has failed. */
     private List<Finding> withTwoMembers(List<Finding> found, ClusterStatus live) {
-        int voters = cluster.etcd()
-                .existing()
-                .map(it -> it.endpoints().size())
-                .orElseGet(Verdict.voters(live)::size);
+        int voters = cluster.etcd().existing().map(it -> it.endpoints().size()).orElseGet(Verdict.voters(live)::size);
         if (voters != 2 || found.stream().anyMatch(it -> it.diagnostic().isError())) {
             return found;
         }

@@ -83,7 +83,8 @@ public enum SystemAddon {
         }
         var object = Doc.object(api, path(workload)).orElse(Doc.NOTHING);
         if (object.has("metadata", "labels", "app.kubernetes.io/managed-by")
-                || !object.text("spec", "template", "spec", "serviceAccountName").equals(name)) {
+                || !object.text("spec", "template", "spec", "serviceAccountName")
+                        .equals(name)) {
             missing.removeAll(List.of("ServiceAccount", "ClusterRoleBinding", "ClusterRole"));
         }
         missing.removeIf(kind -> (this == DNS && kind.equals("ConfigMap"))

@@ -185,7 +185,8 @@ public final class LeafCheck {
                 .toList();
     }
 
-    private static boolean signedBy(X509Certificate leaf, X509Certificate ca) {
+    /** Whether a CA has signed a certificate. */
+    public static boolean signedBy(X509Certificate leaf, X509Certificate ca) {
         try {
             leaf.verify(ca.getPublicKey());
             return leaf.getIssuerX500Principal().equals(ca.getSubjectX500Principal());

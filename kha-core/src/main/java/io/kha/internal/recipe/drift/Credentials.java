@@ -3,7 +3,7 @@ package io.kha.internal.recipe.drift;
 import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.pki.CertificateText;
-import io.kha.internal.recipe.base.Expiry;
+import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedies;
@@ -12,7 +12,6 @@ import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,14 +61,15 @@ final class Credentials implements Comparison {
                         .filter(_ -> !isServer(value, fleet.cluster())
                                 && OwnFiles.applied(seen, fleet).isPresent());
             case "certificate-authority-data" -> {
-                var own = certificates(seen.get(CA));
+                var own = CertificateText.readable(seen.get(CA));
                 // A CA's certificate may have been extended with the same key.
-                boolean trusts = certificates(Kubeconfig.authority(Secret.of(key + ": " + value))
-                                .orElse(""))
-                        .stream()
-                        .anyMatch(ca -> own.stream()
-                                .anyMatch(
-                                        it -> it.getPublicKey().equals(ca.getPublicKey()) || KeyFaults.signed(ca, it)));
+                boolean trusts =
+                        CertificateText.readable(Kubeconfig.authority(Secret.of(key + ": " + value))
+                                        .orElse(""))
+                                .stream()
+                                .anyMatch(ca -> own.stream()
+                                        .anyMatch(it -> it.getPublicKey().equals(ca.getPublicKey())
+                                                || LeafCheck.signedBy(it, ca)));
                 yield Optional.of("trusts another CA than " + NodeFile.CA).filter(_ -> !own.isEmpty() && !trusts);
             }
             default -> Optional.of("has " + key + ", which kubeadm does not write");
@@ -81,10 +81,6 @@ final class Credentials implements Comparison {
         return url.equals("https://" + cluster.endpoint().hostPort())
                 || url.matches("https://(localhost|127\\.0\\.0\\.1|\\[::1]):(" + ports + ")")
                 || cluster.masters().stream().anyMatch(master -> url.equals(Names.apiserver(master, cluster)));
-    }
-
-    private static List<X509Certificate> certificates(String pem) {
-        return Expiry.of(pem).isEmpty() ? List.of() : CertificateText.read(pem);
     }
 
     private static Remedies remedy(Seen seen, String path) {

@@ -26,7 +26,6 @@ import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
-import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -220,7 +219,7 @@ record KeyFaults(Seen seen, KeyFiles files, Cluster cluster) {
         if (trusts
                 && chain.size() == 1
                 && !hasOwnSigner(pair)
-                && files.certificates(pair.ca().certificate()).stream().noneMatch(ca -> signed(ca, leaf))) {
+                && files.certificates(pair.ca().certificate()).stream().noneMatch(ca -> LeafCheck.signedBy(leaf, ca))) {
             return Optional.of("has a certificate that the cluster's CA has not signed");
         }
         var user = LeafCheck.commonName(leaf);
@@ -252,15 +251,6 @@ record KeyFaults(Seen seen, KeyFiles files, Cluster cluster) {
             var uses = leaf.getExtendedKeyUsage();
             return uses == null || uses.containsAll(Profile.CLIENT.oids());
         } catch (CertificateParsingException _) {
-            return false;
-        }
-    }
-
-    static boolean signed(X509Certificate ca, X509Certificate certificate) {
-        try {
-            certificate.verify(ca.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException _) {
             return false;
         }
     }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.drift;
 
 import io.kha.Host;
+import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.pki.KeyFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
@@ -73,7 +74,8 @@ record SharedKeys(String path, String key, String name) {
         return files.publicKeys(path).contains(signer.key())
                 || KeyFiles.on(fleet.seen(signer.master())).certificates(path).stream()
                         .filter(ca -> KeyFiles.publicKey(ca).equals(signer.key()))
-                        .anyMatch(ca -> files.certificates(path).stream().anyMatch(root -> KeyFaults.signed(root, ca)));
+                        .anyMatch(
+                                ca -> files.certificates(path).stream().anyMatch(root -> LeafCheck.signedBy(ca, root)));
     }
 
     private Optional<Drift> lost(String file, String what, List<Signer> signers, Fleet fleet) {
