@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.step.StepId;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Relapses;
@@ -48,7 +49,7 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
     private static final String WHY = "a component keeps failing";
 
     /** The pods of these are the run's own work. A user's pods get all the time that the definition gives them. */
-    private static final Set<Area> OWN_PODS = Set.of(Area.ADDON, Area.NETWORK, Area.DNS, Area.KUBE_PROXY, Area.NODES);
+    private static final Set<Area> OWN_PODS = Set.of(Area.ADDON, Area.NETWORK, Area.DNS, Area.KUBE_PROXY);
 
     /** The default timeout of add-ons. A user who sets a longer one expects a slow start, perhaps with crashes. */
     private static final Duration USUAL = Duration.ofMinutes(10);
@@ -153,8 +154,9 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
 
         @Override
         public boolean givesUp(String why) {
-            var area = Declaration.of(batch.owners.get(batch.current()).step().id())
-                    .area();
+            var id = batch.owners.get(batch.current()).step().id();
+            // Nodes become Ready through the pods of the network.
+            var area = id.equals(StepId.NODES_READY.id()) ? Area.NETWORK : Declaration.of(id).area();
             var limit = CommandNote.of(op(), AwaitedRelease.class)
                     .map(AwaitedRelease::timeout)
                     .orElse(op().timeout());

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.kha.internal.step.StepId;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Event;
@@ -59,6 +62,7 @@ class LookoutTest implements Transport {
     private Duration waited = Duration.ZERO;
     private final List<Event> events = new ArrayList<>();
     private int open;
+    private boolean podsFail;
 
     private static Map<String, String> ends(String program, String words) {
         return Map.of(program, program + " unit " + words + "\n" + program + " unit x.service: Failed with result\n");
@@ -131,6 +135,14 @@ class LookoutTest implements Transport {
                 output.contains("kha stopped the command: a pod keeps failing\npod migrate: the image shop:2"), output);
         assertEquals(List.of("kha-helm.service"), stopped);
         assertEquals(Duration.ofSeconds(65), waited);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NODES_READY, true", "DNS_READY, true", "DRAINS_PACED, false", "DRAINS_ENDED, false"})
+    void theUsersPodsGetTheWholeTimeoutOfADrain(StepId step, boolean endsEarly) {
+        podsFail = true;
+        var output = failure(bench.cluster, step.id(), await("pods are ready", Awaiting.API)).output();
+        assertEquals(endsEarly, output.contains("the pod crashes"), output);
     }
 
     @Test
@@ -346,7 +358,7 @@ class LookoutTest implements Transport {
             while (waited.compareTo(op.timeout()) < 0) {
                 waited = waited.plusSeconds(5);
                 bench.fleet.advance(Duration.ofSeconds(5));
-                var why = watch.hopeless(Map.of());
+                var why = podsFail && watch.givesUp("the pod crashes") ? "pods" : watch.hopeless(Map.of());
                 if (!why.isEmpty() || !stopped.isEmpty()) {
                     return new OpResult(1, "", why.isEmpty() ? "1\n2\n3\n4\n5\n6\n7\n" : "kha stopped waiting: " + why);
                 }
