@@ -155,6 +155,21 @@ public final class AwaitedPods {
                         .toList());
     }
 
+    /** When a container without a readiness probe last started or ended in the namespace of an awaited rollout; long ago for other waits. */
+    Instant lastUnprobedStart(Op.AwaitCondition wait) {
+        var path = LIST.matcher(wait.path());
+        var namespace = switch (wait.condition()) {
+            case ReleaseWorkloads.CONDITION -> wait.names().getFirst();
+            case ObjectConditions.ROLLED_OUT, NetworkWorkloads.CONDITION -> path.matches() ? path.group(1) : null;
+            default -> null;
+        };
+        return Stream.ofNullable(namespace)
+                .flatMap(it -> pods(it).stream())
+                .flatMap(PodTrouble::unprobedStarts)
+                .max(Instant::compareTo)
+                .orElse(Instant.EPOCH);
+    }
+
     /** A node is not Ready before the network's agent has run there. Only pods in the host's network can run until then. */
     private Found ofNetwork(List<Unmet> nodes) {
         var onNodes = nodes.stream()

@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import org.jspecify.annotations.Nullable;
 import io.kha.internal.objects.Patience;
 import io.kha.internal.objects.PodTrouble;
 import io.kha.internal.objects.Unmet;
@@ -16,7 +17,7 @@ import java.util.function.UnaryOperator;
 public final class PodWatch {
     public static final String WHY = "a pod keeps failing";
 
-    /** Most waits are over before the first look, and cost no further request. */
+    /** Most waits are over before the first look. */
     private static final Duration EVERY = Duration.ofSeconds(5);
 
     /** A container without a readiness probe is ready for a moment at each try. */
@@ -26,7 +27,7 @@ public final class PodWatch {
     private final Watch watch;
     private final Patience patience;
     private Instant next;
-    private Instant lacked;
+    private @Nullable Instant steady;
     private boolean crashed;
 
     /** @param get returns the API's answer to a GET of a path, or an empty text */
@@ -35,13 +36,19 @@ public final class PodWatch {
         this.watch = watch;
         this.patience = new Patience(get);
         this.next = began.plus(EVERY);
-        this.lacked = began;
     }
 
-    /** Whether a wait has reached its goal: it lacks nothing, and after a crash that has been so for a while. */
-    public boolean isMet(List<Unmet> unmet, Instant now) {
-        lacked = unmet.isEmpty() ? lacked : now;
-        return unmet.isEmpty() && !(crashed && now.isBefore(lacked.plus(STEADY)));
+    /** Whether a wait has reached its goal: it lacks nothing, and the pods that have crashed or have no probe have run for a while. */
+    public boolean isMet(Op.AwaitCondition wait, List<Unmet> unmet, Instant now) {
+        if (!unmet.isEmpty()) {
+            steady = null;
+            return false;
+        }
+        if (steady == null) {
+            var started = crashed ? now : new AwaitedPods(get).lastUnprobedStart(wait);
+            steady = (started.isAfter(now) ? now : started).plus(STEADY); // a node's clock may be ahead
+        }
+        return !now.isBefore(steady);
     }
 
     /** Takes a look at a wait on the API if one is due, and returns whether the wait is to end. */

@@ -1,5 +1,6 @@
 package io.kha.internal.objects;
 
+import java.time.Instant;
 import io.kha.internal.util.Lists;
 import java.util.Comparator;
 import java.util.List;
@@ -69,6 +70,18 @@ public final class PodTrouble {
     static boolean isAtWork(Doc pod) {
         return !isFailing(pod)
                 && (!pod.is("Ready") || pod.text("spec", "restartPolicy").matches("Never|OnFailure"));
+    }
+
+    /** When the lasting containers without a readiness probe last started or ended. Such a container counts as ready as soon as it runs. */
+    public static Stream<Instant> unprobedStarts(Doc pod) {
+        var unprobed = pod.at("spec", "containers").items().stream()
+                .filter(it -> !it.has("readinessProbe") && pod.text("spec", "restartPolicy").equals("Always"))
+                .map(it -> it.text("name"))
+                .toList();
+        return containers(pod)
+                .filter(it -> unprobed.contains(it.text("name")))
+                .flatMap(it -> Stream.of(it.text("state", "running", "startedAt"), lastEnd(it).text("finishedAt")))
+                .map(Doc::instant);
     }
 
     static long restarts(Doc pod) {

@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.function.IntPredicate;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.step.AwaitedRelease;
 import io.kha.internal.util.YamlTrees;
@@ -123,10 +124,27 @@ class PodWatchTest implements Watch {
     void aMomentOfReadinessBetweenCrashesIsNoSuccess() {
         var wait =
                 new Op.AwaitCondition("", "/apis/apps/v1/deployments", List.of(), 0, "", Duration.ZERO, Duration.ZERO);
-        assertEquals(45, end(at -> list(pod("web-b", 0, crashing(at))), (watch, now) -> {
+        assertEquals(50, end(at -> list(pod("web-b", 0, crashing(at))), (watch, now) -> {
             var unmet = second == 15 || second >= 40 ? List.<Unmet>of() : List.of(WEB);
-            return watch.isMet(unmet, now) || watch.ends(wait, unmet, now);
+            return watch.isMet(wait, unmet, now) || watch.ends(wait, unmet, now);
         }));
+    }
+
+    /** The second at which a rollout that is complete at the first look counts. */
+    private int met(String container, int started, IntPredicate ready) {
+        var wait = new Op.AwaitCondition("", "/apis/apps/v1/namespaces/shop/deployments?a=b", List.of(), 0, ObjectConditions.ROLLED_OUT, Duration.ZERO, Duration.ZERO);
+        var runs = "containerStatuses: [{name: app, state: {running: {startedAt: '%s'}}}]".formatted(BEGAN.plusSeconds(started));
+        var pod = pod("web-b", 0, READY + ", " + runs).replace("nodeName:", "containers: [" + container + "], nodeName:");
+        return end(_ -> list(pod), (watch, now) -> watch.isMet(wait, ready.test(second) ? List.of() : List.of(WEB), now));
+    }
+
+    @Test
+    void aNewPodWithoutAProbeHasToKeepRunning() {
+        assertEquals(NEVER, met("{name: app}", 0, at -> at < 10));
+        assertEquals(10, met("{name: app}", 0, _ -> true));
+        assertEquals(10, met("{name: app}", 3600, _ -> true));
+        assertEquals(0, met("{name: app}", -60, _ -> true));
+        assertEquals(0, met("{name: app, readinessProbe: {tcpSocket: {port: 80}}}", 0, _ -> true));
     }
 
     @Test

@@ -135,7 +135,7 @@ public final class SimulatedApi extends BatchingConnection {
         while (true) {
             requireOpen();
             var lacking = lacking(op);
-            if (pods.isMet(lacking, fleet.clock().instant())) {
+            if (pods.isMet(op, lacking, fleet.clock().instant())) {
                 return new OpResult(0, "", "");
             }
             boolean fails = pods.ends(op, lacking, fleet.clock().instant());

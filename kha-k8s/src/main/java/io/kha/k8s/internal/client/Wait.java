@@ -38,7 +38,7 @@ public record Wait(Reach reach) {
         var pods = new PodWatch(this::body, watch, Instant.now());
         while (true) {
             var look = look(op);
-            if (pods.isMet(look.unmet(), Instant.now())) {
+            if (pods.isMet(op, look.unmet(), Instant.now())) {
                 return new OpResult(0, "", "");
             }
             var hopeless = watch.hopeless(Unready.nodes(op, look.unmet(), look.items()));
