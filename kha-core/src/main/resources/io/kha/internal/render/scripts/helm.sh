@@ -9,11 +9,16 @@ forget() { as_admin delete secret -n "$namespace" -l "$ours,$1" >/dev/null; }
 
 # Runs Helm, and again while the webhook or the apiserver of another add-on is still starting.
 run() {
-  local pause said time event advice=
+  local pause said time event status advice=
+  mkdir -p /run/kha/charts
   for pause in 5 10 15 30 60 ''; do
     [ "$verb" != upgrade ] || forget version=1,status=failed # an installation begins again, or its hooks would never run
     # The output has the chart's notes, which may have passwords.
-    if said=$(use_proxy && helm "$verb" "$release" --namespace "$namespace" --kubeconfig /etc/kubernetes/admin.conf "$@" 2>&1 >/dev/null); then
+    # The errors go to a file. If this script is stopped, a broken pipe would kill Helm before it marks the revision as failed.
+    status=0
+    (use_proxy && helm "$verb" "$release" --namespace "$namespace" --kubeconfig /etc/kubernetes/admin.conf "$@") >/dev/null 2>/run/kha/charts/errors || status=$?
+    said=$(</run/kha/charts/errors)
+    if [ "$status" = 0 ]; then
       [[ $said = *'skipping delete of resource because'* ]] || return 0
       echo "$said" >&2
       fail "the release $release is uninstalled, but Helm has left the objects above, which it could not read: delete them with kubectl"
