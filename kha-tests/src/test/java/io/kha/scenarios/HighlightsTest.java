@@ -188,6 +188,7 @@ class HighlightsTest {
                           + leaving 10.0.0.22
                 Effects:  drains ip-10-0-0-22
                           wipes ip-10-0-0-22
+                          replaces the pods of CoreDNS if they end up on one node
                 """);
     }
 
@@ -223,6 +224,18 @@ class HighlightsTest {
     }
 
     @Test
+    void rolloutsThatTheApplyDecidesOn() throws IOException {
+        var older = "{\"data\": {\"note\": \"by hand\"}}";
+        fleet.ask("PATCH", "/api/v1/namespaces/kube-system/configmaps/kube-proxy", "application/merge-patch+json", older);
+        fleet.ask("DELETE", "/api/v1/namespaces/kube-system/serviceaccounts/coredns", "", "");
+        var plan = plan(BUILT + "dns: {limits: {memory: 300Mi}}");
+        for (var id : List.of("kube-proxy/endpoint", "dns/settings")) {
+            assertTrue(plan.steps().stream().anyMatch(step -> step.id().equals(id) && step.open()), plan::diff);
+        }
+        assertTrue(plan.summary().contains("changes the workloads kube-system/kube-proxy, kube-system/coredns;"), plan::summary);
+    }
+
+    @Test
     void aLostLine() throws IOException {
         begins(plan(BUILT.replaceFirst("system:.*", "")), """
                 Changed:  system sysctl: - vm.max_map_count=262144 (back to its default)
@@ -237,6 +250,7 @@ class HighlightsTest {
                 Changed:  maintenance: + hostUpdate=2026-12
                 Effects:  drains 5 nodes, one at a time
                           updates the packages of 5 hosts and reboots if needed, one at a time; the API stays available
+                          replaces the pods of CoreDNS if they end up on one node
                 """);
     }
 
@@ -421,6 +435,7 @@ class HighlightsTest {
                           stops the kubelet on 5 nodes, all at once
                           stops kube-scheduler, kube-controller-manager on 3 hosts, all at once
                           restarts etcd, kube-apiserver on 3 hosts, all at once
+                          replaces the pods of CoreDNS if they end up on one node
                 """);
     }
 

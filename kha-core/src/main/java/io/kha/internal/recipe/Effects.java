@@ -1,5 +1,9 @@
 package io.kha.internal.recipe;
 
+import io.kha.transport.Content;
+import io.kha.step.Decision;
+import io.kha.internal.step.Declaration;
+import io.kha.internal.step.Area;
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Loss;
@@ -55,6 +59,10 @@ final class Effects {
     /** These units of kha's only keep routes and lists up to date. */
     private static final Set<String> UNFELT = Set.of(PodRoutes.UNIT, ReadyApiservers.UNIT);
 
+    private static final Set<Area> SYSTEM = Set.of(Area.DNS, Area.KUBE_PROXY, Area.NETWORK);
+
+    private static final Read.Api DNS_PODS = new Read.Api("/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns");
+
     private static final Pattern WORKLOAD =
             Pattern.compile("/apis/apps/\\w+/namespaces/([^/]+)/(?:deployment|daemonset|statefulset)s/([^/?]+).*");
 
@@ -97,14 +105,49 @@ final class Effects {
         return effects.highlights();
     }
 
-    /** The operations that users may feel. Most plans show the most that kha's own add-ons could need, which is seldom needed. */
+    /**
+     * The operations that users may feel. Most plans show the most that kha's own add-ons could need, which is seldom needed. For those, the
+     * rollouts count that their steps would start on the cluster as it is.
+     */
     static List<Op> likelyOps(PlannedStep step, Draft plan) {
         var bound = step.open()
                 && step.host().equals(Fleet.API.name())
                 && StepId.of(step.id()).isPresent();
-        return bound || Trait.KEEPS_PODS.isOf(step.id())
-                ? List.of()
-                : plan.ops().apply(step);
+        if (Trait.KEEPS_PODS.isOf(step.id())) {
+            return List.of();
+        }
+        return bound ? Known.orElse(() -> rolloutsDue(step.id(), plan), List.of()) : plan.ops().apply(step);
+    }
+
+    private static List<Op> rolloutsDue(String id, Draft plan) {
+        var now = plan.fleet().advisory();
+        if (!SYSTEM.contains(Declaration.of(id).area()) || !now.answers(Fleet.API)) {
+            return List.of();
+        }
+        return plan.recipe().placements().stream()
+                .filter(placement -> placement.step().id().equals(id))
+                .flatMap(placement -> placement.step().decide(now.seen(Fleet.API), now) instanceof Decision.Change change
+                        ? change.ops().stream()
+                        : Stream.empty())
+                .filter(op -> op instanceof Op.Api api
+                        && api.body() instanceof Content.Text(var text)
+                        && text.contains("\"template\""))
+                .toList();
+    }
+
+    private boolean isRolled(String workload) {
+        return places.keySet().stream().anyMatch(it -> it.verb().equals("roll") && workload.equalsIgnoreCase("kube-system/" + it.object()));
+    }
+
+    /** Whether the DNS pods may be on one node when the apply comes to spread them. No plan knows where evicted pods go. */
+    private boolean maySpreadDns() {
+        var now = plan.fleet().advisory();
+        return plan.steps().stream().anyMatch(step -> step.open() && StepId.DNS_SPREAD.is(step))
+                && hosts.runs(Fleet.API)
+                && !isRolled("kube-system/coredns")
+                && (restores
+                        || places.containsKey(new Act("drain", ""))
+                        || Known.orElse(() -> ApiLists.items(now, DNS_PODS).stream().map(pod -> pod.at("/spec/nodeName")).distinct().count() == 1, false));
     }
 
     /** The steps of add-ons have no placement of their own. */
@@ -306,6 +349,9 @@ final class Effects {
                             + (paced ? pace(first) : "")
                             + remark(first)));
         }
+        if (maySpreadDns()) {
+            all.add(effect("spread", List.of("CoreDNS"), List.of(), "replaces the pods of CoreDNS if they end up on one node"));
+        }
         all.addAll(new NodeEffects(plan, hosts).highlights());
         if (!endingPods().isEmpty()) {
             all.add(effect("end", List.of("pods"), endingPods(), "terminates the pods that are listed below"));
@@ -338,6 +384,9 @@ final class Effects {
             if (UNDER_PODS.contains(act.object())) {
                 where.removeAll(places.getOrDefault(new Act("drain", ""), Set.of()));
             }
+        }
+        if (act.verb().equals("apply") && isRolled(act.object())) {
+            return List.of();
         }
         if (act.verb().equals("stop")) {
             where.removeAll(places.getOrDefault(new Act("restart", act.object()), Set.of()));
