@@ -226,13 +226,16 @@ class HighlightsTest {
     @Test
     void rolloutsThatTheApplyDecidesOn() throws IOException {
         var older = "{\"data\": {\"note\": \"by hand\"}}";
-        fleet.ask("PATCH", "/api/v1/namespaces/kube-system/configmaps/kube-proxy", "application/merge-patch+json", older);
+        fleet.ask(
+                "PATCH", "/api/v1/namespaces/kube-system/configmaps/kube-proxy", "application/merge-patch+json", older);
         fleet.ask("DELETE", "/api/v1/namespaces/kube-system/serviceaccounts/coredns", "", "");
         var plan = plan(BUILT + "dns: {limits: {memory: 300Mi}}");
         for (var id : List.of("kube-proxy/endpoint", "dns/settings")) {
             assertTrue(plan.steps().stream().anyMatch(step -> step.id().equals(id) && step.open()), plan::diff);
         }
-        assertTrue(plan.summary().contains("changes the workloads kube-system/kube-proxy, kube-system/coredns;"), plan::summary);
+        assertTrue(
+                plan.summary().contains("changes the workloads kube-system/kube-proxy, kube-system/coredns;"),
+                plan::summary);
     }
 
     @Test

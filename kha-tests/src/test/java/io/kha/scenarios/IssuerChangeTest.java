@@ -152,6 +152,25 @@ class IssuerChangeTest {
         tokens.assertNoneWasRefused();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"STACKED", "EXTERNAL", "BINARIES"})
+    void aNewClusterAcceptsOnlyItsOwnIssuer(Layout layout) {
+        var site = CrossingSite.bare(layout);
+        var issuer = OWN + "/team%20a";
+        fleet = site.fleet;
+        cluster = site.definition;
+        cluster = with(FLAG, issuer);
+        kha = Built.kha(fleet);
+        kha.apply(kha.plan(cluster)).orThrow();
+        assertIssuers(issuer);
+
+        // A master that joins has the keys before it has any file with flags.
+        fleet.host("m4").write(PKI + "sa.key", fleet.host("m1").text(PKI + "sa.key"));
+        var plan = kha.plan(cluster.with(c -> c.masters(CrossingSite.named("m1 m2 m3 m4"))));
+        assertFalse(plan.diff().contains(USUAL), plan::diff);
+        Converged.check(kha, cluster);
+    }
+
     @Test
     void beforeIssuersCouldRepeatItIsRefused() {
         start(Layout.DOCKER);

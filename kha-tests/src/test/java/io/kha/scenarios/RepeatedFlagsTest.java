@@ -38,6 +38,8 @@ class RepeatedFlagsTest {
             List.of("/etc/kubernetes/pki/sa.pub", "/etc/kubernetes/pki/ca.crt"),
             CLAIM,
             List.of("team=a b", "hd=example.org"),
+            "requestheader-extra-headers-prefix",
+            List.of("X-Remote-Extra-", "X-Team-"),
             PLUGINS,
             List.of("NodeRestriction", "AlwaysPullImages"));
 
@@ -170,7 +172,10 @@ class RepeatedFlagsTest {
         }
         for (var master : List.of("m1", "m2", "m3")) {
             REPEATED.forEach((flag, values) -> assertEquals(
-                    flag.equals(PLUGINS) ? List.of(String.join(",", values)) : values, running(site, master, flag)));
+                    flag.equals(PLUGINS) || flag.startsWith("requestheader")
+                            ? List.of(String.join(",", values))
+                            : values,
+                    running(site, master, flag)));
         }
         tokens.assertNoneWasRefused();
     }

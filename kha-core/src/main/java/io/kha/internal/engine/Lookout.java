@@ -1,6 +1,5 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.step.StepId;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Relapses;
@@ -9,6 +8,7 @@ import io.kha.internal.step.Area;
 import io.kha.internal.step.AwaitedRelease;
 import io.kha.internal.step.CommandNote;
 import io.kha.internal.step.Declaration;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -156,7 +156,9 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
         public boolean givesUp(String why) {
             var id = batch.owners.get(batch.current()).step().id();
             // Nodes become Ready through the pods of the network.
-            var area = id.equals(StepId.NODES_READY.id()) ? Area.NETWORK : Declaration.of(id).area();
+            var area = id.equals(StepId.NODES_READY.id())
+                    ? Area.NETWORK
+                    : Declaration.of(id).area();
             var limit = CommandNote.of(op(), AwaitedRelease.class)
                     .map(AwaitedRelease::timeout)
                     .orElse(op().timeout());

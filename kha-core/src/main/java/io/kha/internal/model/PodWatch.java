@@ -1,6 +1,5 @@
 package io.kha.internal.model;
 
-import org.jspecify.annotations.Nullable;
 import io.kha.internal.objects.Patience;
 import io.kha.internal.objects.PodTrouble;
 import io.kha.internal.objects.Unmet;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Looks at the pods behind one wait every few seconds. Tells a {@link Watch} what it sees, and when a pod fails for good. */
 public final class PodWatch {

@@ -1,7 +1,7 @@
 package io.kha.internal.objects;
 
-import java.time.Instant;
 import io.kha.internal.util.Lists;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -75,12 +75,14 @@ public final class PodTrouble {
     /** When the lasting containers without a readiness probe last started or ended. Such a container counts as ready as soon as it runs. */
     public static Stream<Instant> unprobedStarts(Doc pod) {
         var unprobed = pod.at("spec", "containers").items().stream()
-                .filter(it -> !it.has("readinessProbe") && pod.text("spec", "restartPolicy").equals("Always"))
+                .filter(it -> !it.has("readinessProbe")
+                        && pod.text("spec", "restartPolicy").equals("Always"))
                 .map(it -> it.text("name"))
                 .toList();
         return containers(pod)
                 .filter(it -> unprobed.contains(it.text("name")))
-                .flatMap(it -> Stream.of(it.text("state", "running", "startedAt"), lastEnd(it).text("finishedAt")))
+                .flatMap(it -> Stream.of(
+                        it.text("state", "running", "startedAt"), lastEnd(it).text("finishedAt")))
                 .map(Doc::instant);
     }
 

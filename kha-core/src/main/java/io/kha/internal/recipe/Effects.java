@@ -1,9 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.transport.Content;
-import io.kha.step.Decision;
-import io.kha.internal.step.Declaration;
-import io.kha.internal.step.Area;
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Loss;
@@ -18,6 +14,8 @@ import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.system.SystemPorts;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.step.Area;
+import io.kha.internal.step.Declaration;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.MaintenanceStep;
@@ -25,8 +23,10 @@ import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -61,7 +61,8 @@ final class Effects {
 
     private static final Set<Area> SYSTEM = Set.of(Area.DNS, Area.KUBE_PROXY, Area.NETWORK);
 
-    private static final Read.Api DNS_PODS = new Read.Api("/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns");
+    private static final Read.Api DNS_PODS =
+            new Read.Api("/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns");
 
     private static final Pattern WORKLOAD =
             Pattern.compile("/apis/apps/\\w+/namespaces/([^/]+)/(?:deployment|daemonset|statefulset)s/([^/?]+).*");
@@ -116,7 +117,9 @@ final class Effects {
         if (Trait.KEEPS_PODS.isOf(step.id())) {
             return List.of();
         }
-        return bound ? Known.orElse(() -> rolloutsDue(step.id(), plan), List.of()) : plan.ops().apply(step);
+        return bound
+                ? Known.orElse(() -> rolloutsDue(step.id(), plan), List.of())
+                : plan.ops().apply(step);
     }
 
     private static List<Op> rolloutsDue(String id, Draft plan) {
@@ -126,9 +129,10 @@ final class Effects {
         }
         return plan.recipe().placements().stream()
                 .filter(placement -> placement.step().id().equals(id))
-                .flatMap(placement -> placement.step().decide(now.seen(Fleet.API), now) instanceof Decision.Change change
-                        ? change.ops().stream()
-                        : Stream.empty())
+                .flatMap(placement ->
+                        placement.step().decide(now.seen(Fleet.API), now) instanceof Decision.Change change
+                                ? change.ops().stream()
+                                : Stream.empty())
                 .filter(op -> op instanceof Op.Api api
                         && api.body() instanceof Content.Text(var text)
                         && text.contains("\"template\""))
@@ -136,7 +140,8 @@ final class Effects {
     }
 
     private boolean isRolled(String workload) {
-        return places.keySet().stream().anyMatch(it -> it.verb().equals("roll") && workload.equalsIgnoreCase("kube-system/" + it.object()));
+        return places.keySet().stream()
+                .anyMatch(it -> it.verb().equals("roll") && workload.equalsIgnoreCase("kube-system/" + it.object()));
     }
 
     /** Whether the DNS pods may be on one node when the apply comes to spread them. No plan knows where evicted pods go. */
@@ -147,7 +152,13 @@ final class Effects {
                 && !isRolled("kube-system/coredns")
                 && (restores
                         || places.containsKey(new Act("drain", ""))
-                        || Known.orElse(() -> ApiLists.items(now, DNS_PODS).stream().map(pod -> pod.at("/spec/nodeName")).distinct().count() == 1, false));
+                        || Known.orElse(
+                                () -> ApiLists.items(now, DNS_PODS).stream()
+                                                .map(pod -> pod.at("/spec/nodeName"))
+                                                .distinct()
+                                                .count()
+                                        == 1,
+                                false));
     }
 
     /** The steps of add-ons have no placement of their own. */
@@ -350,7 +361,11 @@ final class Effects {
                             + remark(first)));
         }
         if (maySpreadDns()) {
-            all.add(effect("spread", List.of("CoreDNS"), List.of(), "replaces the pods of CoreDNS if they end up on one node"));
+            all.add(effect(
+                    "spread",
+                    List.of("CoreDNS"),
+                    List.of(),
+                    "replaces the pods of CoreDNS if they end up on one node"));
         }
         all.addAll(new NodeEffects(plan, hosts).highlights());
         if (!endingPods().isEmpty()) {

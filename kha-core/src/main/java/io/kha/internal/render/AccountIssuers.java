@@ -81,7 +81,8 @@ public final class AccountIssuers {
 
     /** The values of a flag in a manifest, a unit or an environment file, without lines that are commented out. */
     public static List<String> values(String flag, String text) {
-        return Matches.of(Pattern.compile("(?m)^[^#\\n]*?--" + flag + "=([^\\s\"'\\\\]+)"), text)
+        return Matches.of(Pattern.compile("--" + flag + "=([^\\s\"'\\\\]+)"), text.replaceAll("(?m)(^|\\s)#.*", ""))
+                .map(value -> value.replace("%%", "%")) // as a unit has it
                 .toList();
     }
 
@@ -102,6 +103,9 @@ public final class AccountIssuers {
             return values(FLAG, String.join("\n", UNIT.stream().map(files).toList()));
         }
         var manifest = files.apply(MANIFEST);
+        if (SOURCES.stream().map(files).allMatch(String::isEmpty)) {
+            return List.of(); // a new master gets its keys before any of these
+        }
         var running = in(manifest, cluster);
         return Stream.concat(
                         noted(files, cluster).stream(), running.stream().limit(changing && !manifest.isEmpty() ? 1 : 0))

@@ -44,7 +44,7 @@ public final class FlagValues {
     }
 
     public static boolean isSingle(String name) {
-        return SINGLE.matcher(name).matches();
+        return SINGLE.matcher(name).matches() && !WITH_COMMAS.matcher(name).matches();
     }
 
     /** Returns the flags that are repeated, with their values. */

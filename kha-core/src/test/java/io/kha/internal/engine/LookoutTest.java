@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.kha.internal.step.StepId;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Event;
@@ -23,6 +20,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.step.Advice;
 import io.kha.internal.step.AwaitedRelease;
+import io.kha.internal.step.StepId;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -49,6 +47,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A host on which no wait and no command succeeds, and whose logs may say why. */
 class LookoutTest implements Transport {
@@ -141,7 +141,8 @@ class LookoutTest implements Transport {
     @CsvSource({"NODES_READY, true", "DNS_READY, true", "DRAINS_PACED, false", "DRAINS_ENDED, false"})
     void theUsersPodsGetTheWholeTimeoutOfADrain(StepId step, boolean endsEarly) {
         podsFail = true;
-        var output = failure(bench.cluster, step.id(), await("pods are ready", Awaiting.API)).output();
+        var output = failure(bench.cluster, step.id(), await("pods are ready", Awaiting.API))
+                .output();
         assertEquals(endsEarly, output.contains("the pod crashes"), output);
     }
 

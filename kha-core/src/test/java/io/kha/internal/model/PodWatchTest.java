@@ -3,7 +3,6 @@ package io.kha.internal.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.function.IntPredicate;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.step.AwaitedRelease;
 import io.kha.internal.util.YamlTrees;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -132,10 +132,20 @@ class PodWatchTest implements Watch {
 
     /** The second at which a rollout that is complete at the first look counts. */
     private int met(String container, int started, IntPredicate ready) {
-        var wait = new Op.AwaitCondition("", "/apis/apps/v1/namespaces/shop/deployments?a=b", List.of(), 0, ObjectConditions.ROLLED_OUT, Duration.ZERO, Duration.ZERO);
-        var runs = "containerStatuses: [{name: app, state: {running: {startedAt: '%s'}}}]".formatted(BEGAN.plusSeconds(started));
-        var pod = pod("web-b", 0, READY + ", " + runs).replace("nodeName:", "containers: [" + container + "], nodeName:");
-        return end(_ -> list(pod), (watch, now) -> watch.isMet(wait, ready.test(second) ? List.of() : List.of(WEB), now));
+        var wait = new Op.AwaitCondition(
+                "",
+                "/apis/apps/v1/namespaces/shop/deployments?a=b",
+                List.of(),
+                0,
+                ObjectConditions.ROLLED_OUT,
+                Duration.ZERO,
+                Duration.ZERO);
+        var runs = "containerStatuses: [{name: app, state: {running: {startedAt: '%s'}}}]"
+                .formatted(BEGAN.plusSeconds(started));
+        var pod =
+                pod("web-b", 0, READY + ", " + runs).replace("nodeName:", "containers: [" + container + "], nodeName:");
+        return end(
+                _ -> list(pod), (watch, now) -> watch.isMet(wait, ready.test(second) ? List.of() : List.of(WEB), now));
     }
 
     @Test

@@ -84,7 +84,7 @@ public final class UnitFile {
     /** Program and arguments of the main process; empty when there is none. */
     List<String> argv(Map<String, String> environment) {
         var argv = new ArrayList<String>();
-        for (var word : words(last("ExecStart").replaceFirst("^[-@:+!]+", ""))) {
+        for (var word : words(last("ExecStart").replaceFirst("^[-@:+!]+", "").replace("%%", "%"))) {
             if (word.matches("\\$[A-Za-z_][A-Za-z0-9_]*")) {
                 argv.addAll(words(environment.getOrDefault(word.substring(1), "")));
             } else {

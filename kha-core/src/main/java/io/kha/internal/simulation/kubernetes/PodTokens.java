@@ -109,13 +109,9 @@ public record PodTokens(SimulatedFleet fleet, ApiObjects objects) {
 
     /** The first signs. */
     private static List<String> issuers(SimulatedHost master) {
-        var flag = "--service-account-issuer=";
-        var given = Processes.of(master, "kube-apiserver").stream()
+        return Token.issuers(Processes.of(master, "kube-apiserver").stream()
                 .flatMap(launch -> launch.argv().stream())
-                .filter(word -> word.startsWith(flag))
-                .map(word -> word.substring(flag.length()))
-                .toList();
-        return given.isEmpty() ? List.of("https://kubernetes.default.svc.cluster.local") : given;
+                .toList());
     }
 
     private Optional<String> account(JsonNode pod) {

@@ -16,7 +16,7 @@ public record Token(String issuer, List<String> audiences) {
     private static final String USUAL = "https://kubernetes.default.svc.cluster.local";
 
     public static Token issuedBy(Launch apiserver) {
-        var issuers = issuers(apiserver);
+        var issuers = issuers(apiserver.argv());
         var audiences = Flags.values(apiserver.argv(), "--api-audiences").stream()
                 .flatMap(list -> Stream.of(list.split(",", -1)))
                 .toList();
@@ -24,18 +24,18 @@ public record Token(String issuer, List<String> audiences) {
     }
 
     public boolean isAcceptedBy(Launch apiserver) {
-        return issuers(apiserver).contains(issuer)
+        return issuers(apiserver.argv()).contains(issuer)
                 && !Collections.disjoint(audiences, issuedBy(apiserver).audiences());
     }
 
     /** An API server does not start with an issuer that is given twice. */
     static boolean hasIssuerTwice(Launch apiserver) {
-        var issuers = issuers(apiserver);
+        var issuers = issuers(apiserver.argv());
         return Set.copyOf(issuers).size() < issuers.size();
     }
 
-    private static List<String> issuers(Launch apiserver) {
-        var given = Flags.values(apiserver.argv(), "--service-account-issuer");
+    static List<String> issuers(List<String> argv) {
+        var given = Flags.values(argv, "--service-account-issuer");
         return given.isEmpty() ? List.of(USUAL) : given;
     }
 }
