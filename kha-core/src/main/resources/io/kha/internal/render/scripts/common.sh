@@ -41,8 +41,8 @@ as_admin() { kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 1
 
 # include static-pods.sh
 # process COMPONENT: prints the process of a component's static pod; fails if there is none.
-process() { local found && found=$(static_pod "$1") && echo "${found% *}"; }
-pod_of() { local found && found=$(static_pod "$1") && echo "${found#* }"; }
+process() { local found; found=$(static_pod "$1") && echo "${found% *}"; }
+pod_of() { local found; found=$(static_pod "$1") && echo "${found#* }"; }
 
 # ended PROCESS SECONDS: kills a process that has not ended so long after its shutdown-delay-duration.
 ended() {
