@@ -1,9 +1,9 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
-import io.kha.internal.model.SystemAddon;
 import io.kha.internal.nodes.DnsImage;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.releases.SystemAddon;
 import io.kha.internal.util.LineEndings;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Yamls;

@@ -2,8 +2,8 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Dns;
-import io.kha.internal.model.SystemAddon;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.releases.SystemAddon;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Scope;

@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
-import io.kha.internal.model.SystemAddon;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.releases.SystemAddon;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;

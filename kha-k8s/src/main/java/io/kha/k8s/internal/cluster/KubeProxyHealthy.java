@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.internal.model.SystemAddon;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.releases.SystemAddon;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;

@@ -1,9 +1,8 @@
-package io.kha.internal.model;
+package io.kha.internal.releases;
 
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.releases.Release;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
