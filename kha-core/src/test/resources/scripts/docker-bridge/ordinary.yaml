@@ -1,3 +1,4 @@
+using: quorum
 files: {/sys/class/net/docker0: former address, /state/docker: running}
 answers:
   systemctl reset-failed docker:

@@ -5,7 +5,9 @@ import static io.kha.fixtures.Texts.lacks;
 import static io.kha.fixtures.Texts.says;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.kha.Outcome;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
@@ -26,13 +28,17 @@ class ClonedHostsTest extends WithSeededHosts {
         running(c -> c.etcd(Etcd.stacked()).endpoint(Endpoint.nodeProxy()));
     }
 
-    private void copy(String name) {
+    private void copyFiles(String name) {
         var original = fleet.host(name);
         original.snapshot().keySet().stream()
-                .filter(path -> path.matches("/(etc/(kubernetes|kha)|var/lib/(kubelet|kha|etcd))/.*"))
+                .filter(path -> path.matches("/(etc/(kubernetes|kha)/|var/lib/(kubelet|kha|etcd)/|etc/systemd/system/kha-etcd).*"))
                 .filter(path -> original.file(path).isFile())
                 .forEach(path -> fleet.host("m3").write(path, original.text(path)));
-        fleet.host("m3").install("kubelet", original.installed("kubelet").version());
+    }
+
+    private void copy(String name) {
+        copyFiles(name);
+        fleet.host("m3").install("kubelet", fleet.host(name).installed("kubelet").version());
         HostParts.of(fleet.host("m3")).units.enable("kubelet.service");
         fleet.host("m3").start("kubelet.service");
     }
@@ -83,6 +89,38 @@ class ClonedHostsTest extends WithSeededHosts {
         copy(original);
         wipe(planWith(c -> c.leaving(List.of(m3))), original);
         Converged.to(kha, cluster);
+    }
+
+    @Test
+    void anEtcdHostsCloneIsWiped() {
+        running(c -> c.etcd(Etcd.external().members(m2)));
+        copyFiles("m2");
+        var next = cluster.with(c -> c.addWorkers(m3));
+        says(kha.plan(next).errors(), "the host is a clone of the etcd member m2", "planHostReset(cluster, \"m3\")");
+
+        var files = fleet.host("m2").snapshot();
+        kha.apply(confirmed(kha.planHostReset(next, "m3"))).orThrow();
+        assertEquals(without(files), without(fleet.host("m2").snapshot()));
+        assertFalse(fleet.host("m3").file("/var/lib/etcd/member").exists());
+    }
+
+    /** The definition gives the master's name to the copy, and the spare's name to the master. */
+    @Test
+    void aMemberIsNotWipedAsTheCloneOfItsCopy() {
+        running(c -> c.etcd(Etcd.external()).endpoint(Endpoint.nodeProxy()));
+        copy("m1");
+        var real = Host.of("m3", m1.address());
+        var next = cluster.with(c -> c.masters(Host.of("m1", m3.address())).addWorkers(real));
+        says(kha.planHostReset(next, "m3").errors(), "the host is an etcd member, so it cannot be reset by itself");
+    }
+
+    @Test
+    void aResetFailsIfTheMastersThatVouchedForItsHostAreGone() {
+        running();
+        copy("m1");
+        var plan = kha.planHostReset(cluster.with(c -> c.addWorkers(m3)), "m3");
+        fleet.crash(fleet.host("m1"));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(confirmed(plan)));
     }
 
     @Test

@@ -77,9 +77,12 @@ class NewAddressesTest extends WithSeededHosts {
         if (layout.equals("one")) {
             kha.backup(next, backup, "m1");
         } else { // m1 has moved first, and missed writes
+            says(errors, "backup, \"m3\"");
+            lacks(errors, "backup, \"m1\"");
             says(assertThrows(KhaException.class, () -> kha.backup(next, backup, "m1")), "backup, \"m3\"");
             kha.backup(next, backup, "m3");
         }
+        says(kha.planRestore(next, backup).errors(), "cannot change its address");
         kha.apply(confirmed(kha.planReset(next))).orThrow();
         kha.apply(confirmed(kha.planRestore(next, backup))).orThrow();
 

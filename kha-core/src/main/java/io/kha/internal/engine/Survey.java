@@ -9,6 +9,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Scope;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
@@ -85,7 +86,15 @@ final class Survey {
         if (hosts.contains(Fleet.API)) {
             hosts.addAll(cluster.masters());
         }
+        if (resetsHosts(graph)) {
+            hosts.addAll(Lists.concat(cluster.masters(), cluster.etcdMembers()));
+        }
         read(hosts, host -> reads(host, graph));
+    }
+
+    /** A reset of hosts needs the masters to tell whose hosts they are, and the members to tell a clone. An unread host counts as silent. */
+    private static boolean resetsHosts(Graph graph) {
+        return graph.has(StepId.RESET_HOST.id());
     }
 
     /** Reads the kubeconfigs and tries the API, for a graph that has no step there. */
@@ -108,7 +117,7 @@ final class Survey {
     private Set<Read<?>> reads(Host host, Graph graph) {
         var all = new LinkedHashSet<Read<?>>();
         graph.on(host).forEach(node -> all.addAll(reads(node)));
-        if (!graph.on(Fleet.API).isEmpty() && cluster.masters().contains(host)) {
+        if ((!graph.on(Fleet.API).isEmpty() || resetsHosts(graph)) && cluster.masters().contains(host)) {
             all.add(ADMIN);
             all.addAll(identity);
         }

@@ -182,7 +182,12 @@ public record Release(Version version) {
      * /var/lib/etcd} even if kubeadm did not make that etcd (kubernetes#110972). The phase can be skipped since 1.15.
      */
     public String reset() {
-        return since(15) ? "kubeadm reset --skip-phases=remove-etcd-member" : "kubeadm reset";
+        return since(15) ? "kubeadm reset --skip-phases=remove-etcd-member --force" : fullReset();
+    }
+
+    /** The command that also removes a node's etcd member. Since 1.11 kubeadm asks a question, which a program cannot answer. */
+    public String fullReset() {
+        return since(11) ? "kubeadm reset --force" : "kubeadm reset";
     }
 
     /** Whether kubeadm's images are on k8s.gcr.io. The last patches of 1.22 to 1.24 have moved to registry.k8s.io too. */

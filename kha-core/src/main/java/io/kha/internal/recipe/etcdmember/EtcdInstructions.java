@@ -21,9 +21,8 @@ public record EtcdInstructions(EtcdMember member) {
     /** Has kha replace this member by an empty one, which gets its data from the others. */
     public Remedies replacement() {
         boolean stacked = member.cluster().etcd().isStacked();
-        var force = member.cluster().kubernetes().minor() >= 11 ? " --force" : ""; // since then kubeadm asks a question
         var wipe = stacked
-                ? Release.of(member.cluster()).reset() + force + " && rm -rf " + Words.quote(List.of(member.data()))
+                ? Release.of(member.cluster()).reset() + " && rm -rf " + Words.quote(List.of(member.data()))
                 : EtcdFolder.wiping(member.cluster()) + " " + EtcdUnit.ENVIRONMENT;
         return Remedies.of(
                 "on " + member.host() + " run ",

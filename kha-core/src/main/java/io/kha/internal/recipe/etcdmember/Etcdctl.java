@@ -30,7 +30,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
     /** The etcdctl beside a running member. */
     public static Etcdctl of(Cluster cluster, Inventory inventory) {
         if (cluster.etcd().isStacked()) {
-            return stacked(cluster);
+            return new Etcdctl(cluster, Lists.with(StackedEtcd.TOOLS, "etcdctl"));
         }
         return new Etcdctl(
                 cluster,
@@ -40,10 +40,6 @@ public record Etcdctl(Cluster cluster, List<String> program) {
                                 "env",
                                 "ETCDCTL_API=3",
                                 EtcdProgram.path("etcdctl", inventory.programs().containsKey("etcdctl"))));
-    }
-
-    static Etcdctl stacked(Cluster cluster) {
-        return new Etcdctl(cluster, Lists.with(StackedEtcd.TOOLS, "etcdctl"));
     }
 
     /** An etcdctl that also works while the host's own member does not run. */

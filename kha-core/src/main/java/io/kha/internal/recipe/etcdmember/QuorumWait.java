@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
+import io.kha.internal.step.Inventory;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.HostScript;
@@ -12,13 +14,13 @@ import java.util.List;
 public final class QuorumWait {
     private QuorumWait() {}
 
-    /** Gives a script {@code await_quorum} for the member that kubeadm runs on this host. Without one, the function returns at once. */
+    /** Gives a script {@code await_quorum} for the member in a static pod or a container of this host. Without one, the function returns at once. */
     public static HostScript in(HostScript script, Host host, Cluster cluster) {
         var given = script.using(ScriptText.of("quorum"));
-        if (!cluster.etcd().isStacked() || !cluster.masters().contains(host)) {
+        if (!(cluster.etcd().isStacked() || Runtimes.runsEtcd(cluster)) || !cluster.etcdMembers().contains(host)) {
             return given;
         }
-        var etcdctl = Etcdctl.stacked(cluster).authenticated();
+        var etcdctl = Etcdctl.of(cluster, Inventory.EMPTY).authenticated();
         return given.using("own_member=" + Words.quote(List.of(Etcdctl.url(EtcdMember.loopback(host), cluster))) + "\n")
                 .defining("etcd_ctl", etcdctl)
                 .defining("etcd_health", EtcdHealth.of(Lists.with(etcdctl, "endpoint", "health")));

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.host;
 
+import io.kha.internal.releases.Release;
 import io.kha.Host;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
@@ -99,7 +100,7 @@ public final class HostClaim extends NamedStep {
                     Remedies.of("use another host")
                             .or("or adopt that cluster, with the definition that ", Remedy.ADOPT, " generates")
                             .or(Remedies.of("or, to destroy everything on this host, including etcd's data, run ")
-                                    .and(Remedies.command(seen.host(), "kubeadm reset"))
+                                    .and(Remedies.command(seen.host(), Release.of(fleet.cluster()).fullReset()))
                                     .and(Remedies.manual(" and remove etcd's data in " + data)
                                             .when(member))
                                     .when(!seen.unit(Names.KUBELET).isActive())));

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.host;
 
+import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -39,7 +41,6 @@ record MovedHosts(Fleet fleet) {
     private static final Pattern FLAG = Pattern.compile("--advertise-address=([0-9A-Fa-f.:]+)");
     private static final Pattern ANNOTATION =
             Pattern.compile("advertise-address\\.endpoint: ['\"]?\\[?([0-9A-Fa-f.:]+?)]?:\\d+['\"]?\n");
-    private static final Read.Certificates PEER = new Read.Certificates(PkiFiles.ETCD_PEER + PkiFiles.CERTIFICATE);
 
     static List<Read<?>> reads(Host host, Cluster cluster) {
         var reads = new ArrayList<Read<?>>();
@@ -47,7 +48,8 @@ record MovedHosts(Fleet fleet) {
             reads.addAll(List.of(HostAddresses.READ, Apiservers.MANIFEST));
         }
         if (hasOwnMember(host, cluster)) {
-            reads.addAll(List.of(HostAddresses.READ, Read.file(Notes.ETCD_FORMED), PEER));
+            reads.addAll(List.of(HostAddresses.READ, Read.file(Notes.ETCD_FORMED), NodeIdentity.PEER));
+            EtcdUnit.paths(cluster).forEach(path -> reads.add(Read.text(path)));
         }
         if (!reads.isEmpty()) {
             reads.addAll(Lists.with(NodeIdentity.reads(cluster), Roles.KUBELET));
@@ -72,11 +74,10 @@ record MovedHosts(Fleet fleet) {
         var manifest = advertises(host, fleet.cluster()) ? seen.text(Apiservers.MANIFEST.path()) : "";
         var annotated = addresses(Matches.of(ANNOTATION, manifest));
         boolean member = hasOwnMember(host, fleet.cluster())
-                && seen.file(Notes.ETCD_FORMED).exists()
-                && !CertificateText.readable(seen.get(PEER)).isEmpty();
+                && seen.file(Notes.ETCD_FORMED).exists();
         return Stream.of(
                         annotated.contains(host.address()) ? annotated : addresses(Matches.of(FLAG, manifest)),
-                        addresses(member ? LeafCheck.names(seen.get(PEER)).stream() : Stream.empty()))
+                        addresses(member ? NodeIdentity.peerNames(seen).stream() : Stream.empty()))
                 .filter(own -> !own.isEmpty() && !own.contains(host.address()))
                 .map(List::getFirst)
                 .findFirst();
@@ -165,7 +166,7 @@ record MovedHosts(Fleet fleet) {
                         lost
                                 ? "give the host its former address again, also in the definition or in DNS"
                                 : "keep the former address in the definition or in DNS")
-                .or(alone || isDown() ? rebuilding() : replacing(host, former, lost));
+                .or(alone || isDown() ? rebuilding(host) : replacing(host, former, lost));
     }
 
     /** An external etcd must not shrink to two members, so its hosts are replaced by others. */
@@ -191,18 +192,28 @@ record MovedHosts(Fleet fleet) {
                                 : ", apply, and add it again with its new address");
     }
 
-    /** Nothing for an etcd that kha does not run. Only the backup reads the members' logs. */
-    private Remedies rebuilding() {
+    /** Nothing for an etcd that kha does not run. */
+    private Remedies rebuilding(Host host) {
         var members = fleet.answering(fleet.cluster().etcdMembers());
-        return members.stream()
+        var newest = members.size() > 1 && isDown() ? withNewestData(host, members) : List.<Host>of();
+        return Stream.concat(newest.stream(), members.stream())
                 .findFirst()
                 .map(survivor -> Remedies.of(
                         "or rebuild the cluster at the new addresses: save the data with ",
                         Remedy.BACKUP_FROM.of(survivor),
-                        members.size() > 1 ? " (it names any member with newer data), " : ", ",
+                        members.size() > 1 && newest.isEmpty() ? " (it names any member with newer data), " : ", ",
                         Remedy.RESET.run(),
                         ", then ",
                         Remedy.RESTORE.run()))
                 .orElse(Remedies.NONE);
+    }
+
+    /** Each member asks for its own log first, so that a plan reads all logs in one round. */
+    private List<Host> withNewestData(Host asking, List<Host> members) {
+        var now = fleet.advisory();
+        if (members.contains(asking)) {
+            Known.asked(() -> now.seen(asking).get(SurvivingMembers.log(now.cluster())));
+        }
+        return Known.asked(() -> SurvivingMembers.withNewestData(now)).orElse(List.of());
     }
 }

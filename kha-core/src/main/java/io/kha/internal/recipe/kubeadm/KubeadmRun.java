@@ -162,8 +162,8 @@ public record KubeadmRun(String verb, String mark) {
                                         master ? "" : "stop and disable keepalived and the load balancer, and ",
                                         "run ",
                                         Remedies.command(seen.host(), reset),
-                                        reset.contains(" --")
-                                                ? " (a reset without this option can delete the data of an etcd member)"
+                                        reset.contains(" --skip-phases")
+                                                ? " (a reset without --skip-phases can delete the data of an etcd member)"
                                                 : "",
                                         ", then ",
                                         Remedy.RETRY)));

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.network;
 
 import inet.ipaddr.IPAddress;
+import io.kha.internal.recipe.etcdmember.QuorumWait;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -101,7 +102,7 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
                 && address(seen).equals(Ip.interfaceAddress(lease.group(1)))) {
             return Decision.satisfied();
         }
-        ops.add(restart());
+        ops.add(restart(seen, fleet));
         return Decision.change(
                 "the bridge lacks " + lease.group(1) + " or the MTU " + lease.group(2), UNFINISHED.around(ops));
     }
@@ -120,7 +121,7 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
                                         file.owner(),
                                         new Content.Later(
                                                 "bip, mtu, ip-masq and userland-proxy for the host's subnet")),
-                                restart()))));
+                                restart(seen, fleet)))));
     }
 
     @Override
@@ -177,8 +178,8 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
                 .orElse(List.of());
     }
 
-    private static Op restart() {
-        return HostScript.of("docker-bridge").detached(Duration.ofMinutes(5), Map.of());
+    private static Op restart(Seen seen, Fleet fleet) {
+        return QuorumWait.in(HostScript.of("docker-bridge"), seen.host(), fleet.cluster()).detached(Duration.ofMinutes(5), Map.of());
     }
 
     /** A reset would leave kha's bridge in a file that it cannot edit, and delete the copy of the host's own settings. */
@@ -203,10 +204,10 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
                         || address(seen).filter(pods(cluster)::contains).isPresent())
                 .map(settings -> List.of(
                         NeededOps.rewritten(seen, DockerSettings.PATH, settings.bridgeOff()),
-                        restart(),
+                        restart(seen, fleet),
                         NeededOps.rewritten(seen, DockerSettings.PATH, settings.withBridgeOf(before)),
-                        restart()))
-                .orElseGet(() -> lostBridge(seen) ? List.of(restart()) : List.of());
+                        restart(seen, fleet)))
+                .orElseGet(() -> lostBridge(seen) ? List.of(restart(seen, fleet)) : List.of());
         return now.get(Read.text(BEFORE)).exists() ? Lists.with(ops, new Op.Remove(BEFORE)) : ops;
     }
 

@@ -105,9 +105,14 @@ public record HostReset(StepId stepId, String title)
         if (unclear.isPresent() && (!all || Ownership.hasName(seen.host(), fleet))) {
             return unclear.get();
         }
-        if (!Ownership.hasName(seen.host(), fleet)
-                || !(judged || isOurs(seen.host(), fleet) || isApprovedClone(seen.host(), fleet))) {
+        if (!Ownership.hasName(seen.host(), fleet)) {
             return Decision.satisfied();
+        }
+        if (!judged && !isOurs(seen.host(), fleet)) {
+            // The masters that vouched for the host in the plan are gone. Skipping the host would report a reset that never ran.
+            boolean unvouched = stepId == StepId.RESET_HOST && fleet.isApplying() && !fleet.leavesOut(id(), seen.host())
+                    && ownership.masters().isEmpty();
+            return unvouched ? ownership.foreign(seen.host()).orElseThrow() : Decision.satisfied();
         }
         var cluster = fleet.cluster();
         var scope = ResetScope.of(seen, cluster);
@@ -165,14 +170,6 @@ public record HostReset(StepId stepId, String title)
         ops.add(new Op.Remove(Notes.RESET_BEGUN));
         ops.add(OriginalFiles.withClaim(seen, fleet));
         return Decision.change("the host belongs to " + cluster.name(), ops);
-    }
-
-    /** An apply that only wipes a clone does not read the masters, and without them a master's clone looks like another cluster's master. */
-    private boolean isApprovedClone(Host host, Fleet fleet) {
-        return fleet.isApplying()
-                && !fleet.leavesOut(id(), host)
-                && new Ownership(fleet).masters().isEmpty()
-                && NodeIdentity.isClone(host, fleet);
     }
 
     private static boolean isOurs(Host host, Fleet fleet) {

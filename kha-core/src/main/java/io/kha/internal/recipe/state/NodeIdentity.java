@@ -1,5 +1,11 @@
 package io.kha.internal.recipe.state;
 
+import io.kha.internal.pki.CertificateText;
+import io.kha.internal.pki.LeafCheck;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Ip;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
@@ -24,8 +30,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells which node a host's files make it. If that is not the definition's name, the host is a clone, or the definition renames it. */
+/** Tells which node or etcd member a host's files make it. If that is not the definition's name, the host is a clone, or the definition renames it. */
 public final class NodeIdentity {
+    public static final Read.Certificates PEER = new Read.Certificates(PkiFiles.ETCD_PEER + PkiFiles.CERTIFICATE);
+
+    private static final Pattern MEMBER = Pattern.compile("(?:--name=|ETCD_NAME=\")([\\w.-]+)");
     private static final Pattern FLAG = Pattern.compile("--hostname-override=([\\w.-]+)");
 
     private NodeIdentity() {}
@@ -36,14 +45,19 @@ public final class NodeIdentity {
                 : List.of(Read.text(Names.JOIN_DOCUMENT), Read.text(Names.INIT_DOCUMENT));
     }
 
-    /** The name under which the host has joined; empty if it is no node, or if that is unknown. */
+    /** The name under which the host has joined; empty if it is neither a node nor an etcd member with a unit, or if that is unknown. */
     private static Optional<String> name(Seen seen, Cluster cluster) {
         return Known.asked(() -> readName(seen, cluster)).flatMap(name -> name);
     }
 
     private static Optional<String> readName(Seen seen, Cluster cluster) {
+        if (!seen.get(Roles.KUBELET).exists()) {
+            return EtcdUnit.paths(cluster).stream()
+                    .filter(_ -> !cluster.etcd().isStacked() && seen.file(Notes.ETCD_FORMED).exists())
+                    .flatMap(path -> Matches.of(MEMBER, seen.text(path)))
+                    .findFirst();
+        }
         return reads(cluster).stream()
-                .filter(_ -> seen.get(Roles.KUBELET).exists())
                 .map(file -> seen.text(file.path()))
                 .flatMap(text -> cluster.binaries().isPresent()
                         ? Matches.of(FLAG, text)
@@ -55,11 +69,22 @@ public final class NodeIdentity {
         return name(fleet.advisory().seen(host), fleet.cluster()).filter(node -> !node.equals(host.name()));
     }
 
-    /** Whether a host has the files of a node that another machine still is. An apply may not read that machine, and its plan has refused renamed nodes. */
+    /** Whether a host has the files of a node or member that another machine still is. */
     public static boolean isClone(Host host, Fleet fleet) {
-        return otherName(host, fleet)
-                .filter(node -> fleet.isApplying() || isElsewhere(node, host, fleet.advisory()))
-                .isPresent();
+        return otherName(host, fleet).filter(node -> isCloneOf(node, host, fleet.advisory())).isPresent();
+    }
+
+    /** A host with etcd's certificate for its own address is a real member with a wrong name or a copied file. Wiping it would cost a vote. */
+    private static boolean isCloneOf(String node, Host host, Fleet fleet) {
+        return isElsewhere(node, host, fleet)
+                && Known.asked(() -> !peerNames(fleet.seen(host)).contains(host.address())).orElse(false);
+    }
+
+    /** The names and addresses in the peer certificate of a host's etcd member. */
+    public static List<String> peerNames(Seen seen) {
+        return CertificateText.readable(seen.get(PEER)).isEmpty()
+                ? List.of()
+                : LeafCheck.names(seen.get(PEER)).stream().map(Ip::canonical).toList();
     }
 
     /** Asks the definition's host of that name. Without it, a Node that is Ready at another machine's address tells. */
@@ -82,7 +107,13 @@ public final class NodeIdentity {
 
     /** Refuses a host whose files are those of another node than the definition's. */
     public static Optional<Decision> refusal(Host host, Fleet fleet) {
-        return otherName(host, fleet).flatMap(node -> refusal(host, node, fleet));
+        return otherName(host, fleet)
+                .filter(_ -> isNode(host, fleet) || isClone(host, fleet))
+                .flatMap(node -> refusal(host, node, fleet));
+    }
+
+    private static boolean isNode(Host host, Fleet fleet) {
+        return fleet.advisory().seen(host).get(Roles.KUBELET).exists();
     }
 
     /** The same for a caller that has read the node's name. */
@@ -91,11 +122,11 @@ public final class NodeIdentity {
             return Optional.empty();
         }
         return Optional.of(
-                isElsewhere(node, host, fleet.advisory())
+                isCloneOf(node, host, fleet.advisory())
                         ? Reported.refused(
                                 fleet,
                                 host.name(),
-                                "the host is a clone of the node " + node + ", and has that node's credentials",
+                                "the host is a clone of the " + (isNode(host, fleet) ? "node " : "etcd member ") + node + ", and has its credentials",
                                 Remedies.of(
                                         Remedy.RESET_HOST.run(host.name()).on(host),
                                         ", which wipes only the clone, then ",

@@ -1,5 +1,6 @@
 # plan: restart Docker with a new bridge; its containers stop
 # effect: restart docker
+await_quorum # Docker may run a member of etcd
 # Docker would keep the address of a bridge that exists.
 trap 'systemctl start docker' EXIT
 systemctl reset-failed docker # its unit allows three starts a minute

@@ -15,6 +15,9 @@ for program; do
 done
 end kube-apiserver
 for program; do
-  [ "$program" != etcd ] || await_quorum
+  if [ "$program" = etcd ] && ! (await_quorum); then
+    trap - EXIT
+    fail 'The kubelet stays stopped until then, because it would replace etcd'
+  fi
   end "$program"
 done

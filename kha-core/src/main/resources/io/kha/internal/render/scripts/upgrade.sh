@@ -91,8 +91,10 @@ wake_kubelet() {
 end_etcd() (
   trap "tell CONT; within 60 'the kubelet does not start' systemctl start kubelet" EXIT
   tell STOP
-  [ "$running" = "$(<"$manifest")" ] || systemctl stop kubelet # kubeadm was faster
-  quorum_or_undo 300
+  patience=300
+  # If kubeadm was faster, its five minutes for the new pod are running. After them it would roll the member's data back.
+  [ "$running" = "$(<"$manifest")" ] || { patience=20 && systemctl stop kubelet; }
+  quorum_or_undo $patience
   systemctl stop kubelet && tell CONT && end kube-apiserver && quorum_or_undo 120 && end etcd && delete_mirror_pod etcd
 )
 tell() { kill "-$1" "$kubeadm" 2>/dev/null || true; }
