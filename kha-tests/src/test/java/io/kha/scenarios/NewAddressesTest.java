@@ -77,8 +77,6 @@ class NewAddressesTest extends WithSeededHosts {
         if (layout.equals("one")) {
             kha.backup(next, backup, "m1");
         } else { // m1 has moved first, and missed writes
-            says(errors, "backup, \"m3\"");
-            lacks(errors, "backup, \"m1\"");
             says(assertThrows(KhaException.class, () -> kha.backup(next, backup, "m1")), "backup, \"m3\"");
             kha.backup(next, backup, "m3");
         }
@@ -88,6 +86,18 @@ class NewAddressesTest extends WithSeededHosts {
 
         Converged.to(kha, next);
         assertTrue(fleet.ask("GET", DATA + "/kept", "", "").found());
+    }
+
+    @Test
+    void theRemedyNamesTheMemberWithTheNewestData() {
+        running("external");
+        cluster.hosts().forEach(this::move);
+        var next = cluster.with(c -> c.masters(moved(cluster.masters())).workers(moved(w1)));
+        for (var said : List.of(kha.plan(next).errors(), kha.verify(next).findings())) {
+            says(said, "backup, \"m3\"");
+            lacks(said, "backup, \"m1\"");
+        }
+        kha.backup(next, Backup.at(folder.resolve("backup")), "m3");
     }
 
     @Test
