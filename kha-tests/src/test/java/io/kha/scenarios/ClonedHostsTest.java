@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.kha.Outcome;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
+import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.transport.CommandAnswer;
@@ -31,14 +31,16 @@ class ClonedHostsTest extends WithSeededHosts {
     private void copyFiles(String name) {
         var original = fleet.host(name);
         original.snapshot().keySet().stream()
-                .filter(path -> path.matches("/(etc/(kubernetes|kha)/|var/lib/(kubelet|kha|etcd)/|etc/systemd/system/kha-etcd).*"))
+                .filter(path -> path.matches(
+                        "/(etc/(kubernetes|kha)/|var/lib/(kubelet|kha|etcd)/|etc/systemd/system/kha-etcd).*"))
                 .filter(path -> original.file(path).isFile())
                 .forEach(path -> fleet.host("m3").write(path, original.text(path)));
     }
 
     private void copy(String name) {
         copyFiles(name);
-        fleet.host("m3").install("kubelet", fleet.host(name).installed("kubelet").version());
+        fleet.host("m3")
+                .install("kubelet", fleet.host(name).installed("kubelet").version());
         HostParts.of(fleet.host("m3")).units.enable("kubelet.service");
         fleet.host("m3").start("kubelet.service");
     }

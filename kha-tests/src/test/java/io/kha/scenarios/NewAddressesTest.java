@@ -93,11 +93,15 @@ class NewAddressesTest extends WithSeededHosts {
         running("external");
         cluster.hosts().forEach(this::move);
         var next = cluster.with(c -> c.masters(moved(cluster.masters())).workers(moved(w1)));
+        for (var member : cluster.etcdMembers()) { // m1 stops first, and misses writes
+            fleet.host(member.name()).stop("kha-etcd.service");
+            kha.status(next);
+        }
         for (var said : List.of(kha.plan(next).errors(), kha.verify(next).findings())) {
-            says(said, "backup, \"m3\"");
+            says(said, "backup, \"m2\"");
             lacks(said, "backup, \"m1\"");
         }
-        kha.backup(next, Backup.at(folder.resolve("backup")), "m3");
+        kha.backup(next, Backup.at(folder.resolve("backup")), "m2");
     }
 
     @Test

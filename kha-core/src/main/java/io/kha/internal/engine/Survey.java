@@ -117,7 +117,8 @@ final class Survey {
     private Set<Read<?>> reads(Host host, Graph graph) {
         var all = new LinkedHashSet<Read<?>>();
         graph.on(host).forEach(node -> all.addAll(reads(node)));
-        if ((!graph.on(Fleet.API).isEmpty() || resetsHosts(graph)) && cluster.masters().contains(host)) {
+        if ((!graph.on(Fleet.API).isEmpty() || resetsHosts(graph))
+                && cluster.masters().contains(host)) {
             all.add(ADMIN);
             all.addAll(identity);
         }

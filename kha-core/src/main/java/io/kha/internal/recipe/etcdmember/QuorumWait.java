@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.etcdmember;
 
-import io.kha.internal.step.Inventory;
-import io.kha.internal.nodes.Runtimes;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.render.ScriptText;
 import io.kha.internal.shell.Words;
+import io.kha.internal.step.Inventory;
 import io.kha.internal.util.Lists;
 import java.util.List;
 
@@ -17,7 +17,8 @@ public final class QuorumWait {
     /** Gives a script {@code await_quorum} for the member in a static pod or a container of this host. Without one, the function returns at once. */
     public static HostScript in(HostScript script, Host host, Cluster cluster) {
         var given = script.using(ScriptText.of("quorum"));
-        if (!(cluster.etcd().isStacked() || Runtimes.runsEtcd(cluster)) || !cluster.etcdMembers().contains(host)) {
+        if (!(cluster.etcd().isStacked() || Runtimes.runsEtcd(cluster))
+                || !cluster.etcdMembers().contains(host)) {
             return given;
         }
         var etcdctl = Etcdctl.of(cluster, Inventory.EMPTY).authenticated();

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.host;
 
-import io.kha.internal.releases.Release;
 import io.kha.Host;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
@@ -12,6 +11,7 @@ import io.kha.internal.recipe.identity.OtherNetworks;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.NodeIdentity;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Fleet;
@@ -100,7 +100,9 @@ public final class HostClaim extends NamedStep {
                     Remedies.of("use another host")
                             .or("or adopt that cluster, with the definition that ", Remedy.ADOPT, " generates")
                             .or(Remedies.of("or, to destroy everything on this host, including etcd's data, run ")
-                                    .and(Remedies.command(seen.host(), Release.of(fleet.cluster()).fullReset()))
+                                    .and(Remedies.command(
+                                            seen.host(),
+                                            Release.of(fleet.cluster()).fullReset()))
                                     .and(Remedies.manual(" and remove etcd's data in " + data)
                                             .when(member))
                                     .when(!seen.unit(Names.KUBELET).isActive())));

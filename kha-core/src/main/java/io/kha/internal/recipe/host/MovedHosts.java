@@ -1,23 +1,20 @@
 package io.kha.internal.recipe.host;
 
-import io.kha.internal.render.EtcdUnit;
-import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Kubeadm;
-import io.kha.internal.pki.CertificateText;
-import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.NodeIdentity;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.render.PkiFiles;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.Fleet;

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.network;
 
 import inet.ipaddr.IPAddress;
-import io.kha.internal.recipe.etcdmember.QuorumWait;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -11,6 +10,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.QuorumWait;
 import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.Flanneld;
@@ -179,7 +179,8 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
     }
 
     private static Op restart(Seen seen, Fleet fleet) {
-        return QuorumWait.in(HostScript.of("docker-bridge"), seen.host(), fleet.cluster()).detached(Duration.ofMinutes(5), Map.of());
+        return QuorumWait.in(HostScript.of("docker-bridge"), seen.host(), fleet.cluster())
+                .detached(Duration.ofMinutes(5), Map.of());
     }
 
     /** A reset would leave kha's bridge in a file that it cannot edit, and delete the copy of the host's own settings. */

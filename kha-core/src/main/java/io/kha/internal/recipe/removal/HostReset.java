@@ -29,7 +29,6 @@ import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.runtime.StoppedDocker;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.KeptPrograms;
-import io.kha.internal.recipe.state.NodeIdentity;
 import io.kha.internal.recipe.state.OriginalFiles;
 import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.ResetScope;
@@ -109,8 +108,11 @@ public record HostReset(StepId stepId, String title)
             return Decision.satisfied();
         }
         if (!judged && !isOurs(seen.host(), fleet)) {
-            // The masters that vouched for the host in the plan are gone. Skipping the host would report a reset that never ran.
-            boolean unvouched = stepId == StepId.RESET_HOST && fleet.isApplying() && !fleet.leavesOut(id(), seen.host())
+            // The masters that vouched for the host in the plan are gone. Skipping the host would report a reset that
+            // never ran.
+            boolean unvouched = stepId == StepId.RESET_HOST
+                    && fleet.isApplying()
+                    && !fleet.leavesOut(id(), seen.host())
                     && ownership.masters().isEmpty();
             return unvouched ? ownership.foreign(seen.host()).orElseThrow() : Decision.satisfied();
         }

@@ -1,25 +1,25 @@
 package io.kha.internal.recipe.state;
 
-import io.kha.internal.pki.CertificateText;
-import io.kha.internal.pki.LeafCheck;
-import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.render.EtcdUnit;
-import io.kha.internal.render.PkiFiles;
-import io.kha.internal.util.Ip;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.pki.CertificateText;
+import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
@@ -53,7 +53,8 @@ public final class NodeIdentity {
     private static Optional<String> readName(Seen seen, Cluster cluster) {
         if (!seen.get(Roles.KUBELET).exists()) {
             return EtcdUnit.paths(cluster).stream()
-                    .filter(_ -> !cluster.etcd().isStacked() && seen.file(Notes.ETCD_FORMED).exists())
+                    .filter(_ -> !cluster.etcd().isStacked()
+                            && seen.file(Notes.ETCD_FORMED).exists())
                     .flatMap(path -> Matches.of(MEMBER, seen.text(path)))
                     .findFirst();
         }
@@ -71,13 +72,16 @@ public final class NodeIdentity {
 
     /** Whether a host has the files of a node or member that another machine still is. */
     public static boolean isClone(Host host, Fleet fleet) {
-        return otherName(host, fleet).filter(node -> isCloneOf(node, host, fleet.advisory())).isPresent();
+        return otherName(host, fleet)
+                .filter(node -> isCloneOf(node, host, fleet.advisory()))
+                .isPresent();
     }
 
     /** A host with etcd's certificate for its own address is a real member with a wrong name or a copied file. Wiping it would cost a vote. */
     private static boolean isCloneOf(String node, Host host, Fleet fleet) {
         return isElsewhere(node, host, fleet)
-                && Known.asked(() -> !peerNames(fleet.seen(host)).contains(host.address())).orElse(false);
+                && Known.asked(() -> !peerNames(fleet.seen(host)).contains(host.address()))
+                        .orElse(false);
     }
 
     /** The names and addresses in the peer certificate of a host's etcd member. */
@@ -126,7 +130,8 @@ public final class NodeIdentity {
                         ? Reported.refused(
                                 fleet,
                                 host.name(),
-                                "the host is a clone of the " + (isNode(host, fleet) ? "node " : "etcd member ") + node + ", and has its credentials",
+                                "the host is a clone of the " + (isNode(host, fleet) ? "node " : "etcd member ") + node
+                                        + ", and has its credentials",
                                 Remedies.of(
                                         Remedy.RESET_HOST.run(host.name()).on(host),
                                         ", which wipes only the clone, then ",
