@@ -127,7 +127,8 @@ class KeptHostsTest {
             var said = kha(1, command, "error[invalid-definition]: the kubelet expects a whole number", "30 without");
             assertFalse(said.contains("warning[invalid-definition]: the kubelet"), said);
         }
-        for (var command : List.of("status", "history", "backup ./backup", "renew --yes")) {
+        kha(2, "status", "works but differs from the definition", "1 of 1 nodes Ready");
+        for (var command : List.of("history", "backup ./backup", "renew --yes")) {
             kha(0, command);
         }
         kha(0, "reset --cluster --confirm prod");
@@ -324,7 +325,12 @@ class KeptHostsTest {
         define(text + "leaving: [10.0.0.11]");
         kha(0, "apply --confirm prod");
         kha(0, "simulate --on 10.0.0.11");
-        kha(0, "verify", "ip-10-0-0-11 is leaving, but is still a node or has come back\n", "help: apply");
+        kha(
+                2,
+                "verify",
+                "works but differs",
+                "ip-10-0-0-11 is leaving, but is still a node or has come back\n",
+                "help: apply");
         kha(0, "apply --confirm prod");
 
         define(text);

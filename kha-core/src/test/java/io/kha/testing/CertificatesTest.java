@@ -1,5 +1,7 @@
 package io.kha.testing;
 
+import static io.kha.internal.pki.LeafRequest.YEAR;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +11,6 @@ import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.LeafRequest;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 /** verify says which certificates end soon or have ended, and what to do. */
 class CertificatesTest {
     private static final Pattern CLIENT = Pattern.compile("client-certificate-data: \"?([A-Za-z0-9+/=]+)");
+    private static final Pattern PEM = Pattern.compile("(?s)-+BEGIN CERTIFICATE.*?END CERTIFICATE-+\n");
     private static final Duration DAY = Duration.ofDays(1);
     private static final String PKI = "/etc/kubernetes/pki/";
     private static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
@@ -36,7 +38,6 @@ class CertificatesTest {
     private final Lab lab = new Lab();
     private Instant now;
     private Issuer issuer;
-    private CertificateAuthority ca;
 
     @BeforeEach
     void build() throws Exception {
@@ -46,31 +47,37 @@ class CertificatesTest {
         var generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(1024);
         issuer = new Issuer(new SecureRandom(), generator::generateKeyPair);
+    }
+
+    /** Replaces the certificate in a file by one with the same key and names, which lives so long and has so much left. */
+    private void age(String host, String path, Duration life, Duration left) {
+        var text = lab.fleet.host(host).text(path);
+        var embedded = CLIENT.matcher(text);
+        if (embedded.find()) {
+            var aged = aged(new String(Base64.getDecoder().decode(embedded.group(1)), UTF_8), path, life, left);
+            write(
+                    host,
+                    path,
+                    text.replace(embedded.group(1), Base64.getEncoder().encodeToString(aged.getBytes(UTF_8))));
+        } else {
+            var first = PEM.matcher(text).results().findFirst().orElseThrow().group();
+            write(host, path, text.replace(first, aged(first, path, life, left)));
+        }
+    }
+
+    private String aged(String certificate, String path, Duration life, Duration left) {
         var master = lab.fleet.host("ip-10-0-0-1");
-        ca = CertificateAuthority.of(master.text(PKI + "ca.crt"), Secret.of(master.text(PKI + "ca.key")));
-    }
-
-    /** A certificate that lives so long and has so much left. */
-    private String leaf(Duration life, Duration left) {
-        return issuer.leaf(
-                        ca,
-                        LeafRequest.client("a", "b").validity(life),
-                        now.plus(left).minus(life))
-                .certificate();
-    }
-
-    private String year(Duration left) {
-        return leaf(Duration.ofDays(365), left);
+        var signer = PKI + (path.contains("etcd") ? "etcd/ca" : "ca");
+        var ca = CertificateAuthority.of(master.text(signer + ".crt"), Secret.of(master.text(signer + ".key")));
+        return issuer.extended(
+                ca,
+                LeafRequest.client("a").validity(life),
+                certificate,
+                now.plus(left).minus(life));
     }
 
     private void write(String host, String path, String text) {
         lab.fleet.host(host).write(path, text);
-    }
-
-    private static String kubeconfig(String certificate) {
-        return "users:\n- user:\n    client-certificate-data: "
-                + Base64.getEncoder().encodeToString(certificate.getBytes(StandardCharsets.UTF_8))
-                + "\n    client-key-data: c2VjcmV0\n";
     }
 
     private List<Diagnostic> findings() {
@@ -87,15 +94,15 @@ class CertificatesTest {
 
     @Test
     void one_that_has_time_is_no_finding() {
-        write("ip-10-0-0-1", PKI + "apiserver.crt", year(DAY.multipliedBy(31)));
-        write("ip-10-0-0-1", "/etc/kubernetes/controller-manager.conf", kubeconfig(year(DAY.multipliedBy(31))));
-        write("ip-10-0-0-11", KUBELET, leaf(DAY, Duration.ofHours(12)));
+        age("ip-10-0-0-1", PKI + "apiserver.crt", YEAR, DAY.multipliedBy(31));
+        age("ip-10-0-0-1", "/etc/kubernetes/controller-manager.conf", YEAR, DAY.multipliedBy(31));
+        age("ip-10-0-0-11", KUBELET, DAY, Duration.ofHours(12));
         assertEquals(List.of(), findings());
     }
 
     @Test
     void one_that_ends_within_30_days_is_a_warning_with_host_file_day_and_remedy() {
-        write("ip-10-0-0-2", PKI + "apiserver.crt", year(DAY.multipliedBy(29)));
+        age("ip-10-0-0-2", PKI + "apiserver.crt", YEAR, DAY.multipliedBy(29));
         var f = only();
         assertEquals(Diagnostic.Severity.WARNING, f.severity());
         assertEquals("ip-10-0-0-2", f.host());
@@ -108,7 +115,7 @@ class CertificatesTest {
 
     @Test
     void one_that_has_ended_is_an_error() {
-        write("ip-10-0-0-3", "/etc/kubernetes/scheduler.conf", kubeconfig(year(DAY.negated())));
+        age("ip-10-0-0-3", "/etc/kubernetes/scheduler.conf", YEAR, DAY.negated());
         var f = only();
         assertEquals(Diagnostic.Severity.ERROR, f.severity());
         assertTrue(f.what().startsWith("the certificate in /etc/kubernetes/scheduler.conf expired at "), f.what());
@@ -119,7 +126,8 @@ class CertificatesTest {
     void a_kubelets_is_found_behind_its_link_on_every_node() {
         var real = "/var/lib/kubelet/pki/kubelet-client-2026.pem";
         for (var host : List.of("ip-10-0-0-1", "ip-10-0-0-11")) {
-            write(host, real, year(DAY) + "-----BEGIN EC PRIVATE KEY-----\nc2VjcmV0\n-----END EC PRIVATE KEY-----\n");
+            age(host, KUBELET, YEAR, DAY);
+            write(host, real, lab.fleet.host(host).text(KUBELET));
             lab.fleet.host(host).link(KUBELET, real);
         }
         var findings = findings();
@@ -134,32 +142,39 @@ class CertificatesTest {
     void an_authority_and_etcds_own_have_remedies_of_their_own() {
         var old = issuer.authority("old", DAY.multipliedBy(3650), now.minus(DAY.multipliedBy(3640)));
         var trusted = PKI + "front-proxy-ca.crt";
-        write(
-                "ip-10-0-0-1",
-                trusted,
-                old.certificate() + lab.fleet.host("ip-10-0-0-1").text(trusted));
-        write("ip-10-0-0-2", PKI + "etcd/server.crt", year(DAY));
-        write("ip-10-0-0-3", PKI + "apiserver-etcd-client.crt", year(DAY));
-        var remedies = findings().stream().collect(Collectors.toMap(Diagnostic::host, Diagnostic::remedy));
-        assertEquals(3, remedies.size(), remedies::toString);
-        assertTrue(remedies.get("ip-10-0-0-1").contains("kha.planRotation"), remedies::toString);
-        for (var host : List.of("ip-10-0-0-2", "ip-10-0-0-3")) {
-            assertEquals(
-                    "apply the plan of kha.planRenewal(cluster). kha renews the certificate when less than 30 days are left",
-                    remedies.get(host));
-        }
+        var masters = List.of("ip-10-0-0-1", "ip-10-0-0-2", "ip-10-0-0-3");
+        masters.forEach(host ->
+                write(host, trusted, old.certificate() + lab.fleet.host(host).text(trusted)));
+        var ofCa = findings();
+        assertEquals(masters, ofCa.stream().map(Diagnostic::host).toList());
+        ofCa.forEach(it -> assertTrue(it.remedy().contains("kha.planRotation"), it::toString));
+
+        age("ip-10-0-0-2", PKI + "etcd/server.crt", YEAR, DAY);
+        age("ip-10-0-0-3", PKI + "apiserver-etcd-client.crt", YEAR, DAY);
+        var renewal =
+                "apply the plan of kha.planRenewal(cluster). kha renews the certificate when less than 30 days are left";
+        assertEquals(
+                Map.of("ip-10-0-0-2", renewal, "ip-10-0-0-3", renewal),
+                findings().stream()
+                        .filter(it -> !ofCa.contains(it))
+                        .collect(Collectors.toMap(Diagnostic::host, Diagnostic::remedy)));
     }
 
     @Test
     void a_short_life_is_measured_by_its_own_length() {
-        write("ip-10-0-0-11", KUBELET, leaf(DAY, Duration.ofHours(2)));
-        assertEquals(Diagnostic.Severity.WARNING, only().severity());
+        age("ip-10-0-0-11", KUBELET, DAY, Duration.ofHours(2));
+        var f = only();
+        assertEquals(Diagnostic.Severity.ERROR, f.severity());
+        assertTrue(f.what().startsWith("the certificate in " + KUBELET + " expires at "), f.what());
     }
 
     @Test
-    void one_that_cannot_be_read_is_a_warning() {
+    void one_that_cannot_be_read_is_one_error() {
         write("ip-10-0-0-1", PKI + "apiserver.crt", "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
-        assertTrue(only().what().startsWith("the certificate in " + PKI + "apiserver.crt cannot be read"));
+        var f = only();
+        assertEquals(Diagnostic.Severity.ERROR, f.severity());
+        assertTrue(f.what().startsWith(PKI + "apiserver.crt is damaged: it cannot be parsed"), f.what());
+        assertEquals("apply a plan, which writes it again", f.remedy());
     }
 
     /** Clients that read the simulated kubeconfig find a certificate that the cluster's authority has signed. */
@@ -170,8 +185,7 @@ class CertificatesTest {
         assertTrue(own.find());
         var certificate = x509(Base64.getDecoder().decode(own.group(1)));
         certificate.checkValidity(Date.from(now));
-        certificate.verify(x509(master.text(PKI + "ca.crt").getBytes(StandardCharsets.UTF_8))
-                .getPublicKey());
+        certificate.verify(x509(master.text(PKI + "ca.crt").getBytes(UTF_8)).getPublicKey());
     }
 
     private static X509Certificate x509(byte[] pem) throws CertificateException {

@@ -96,7 +96,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var judged = status.otherEndpoint()
                 .map(inUse -> inUse.judged(findings.classified(), checks, facts))
                 .orElseGet(findings::classified);
-        var clean = withTwoMembers(withoutNewHosts(judged, asked, live), live).stream()
+        var clean = Verdict.withTwoMembers(withoutNewHosts(judged, asked, live), cluster, live).stream()
                 .map(found -> found.is(Kind.NO_QUORUM) && Verdict.hasNodes(live) ? refuted(found.diagnostic()) : found)
                 .map(found -> found.redacted(facts.redactor()::clean))
                 .toList();
@@ -127,17 +127,6 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 findings.derive(Fleet.API.name(), unread(ANSWERS, u, findings));
             }
         });
-    }
-
-    /** Adds a finding for an etcd of two members, which degrades a cluster although nothing has failed. */
-    private List<Finding> withTwoMembers(List<Finding> found, ClusterStatus live) {
-        int voters = cluster.etcd().existing().map(it -> it.endpoints().size()).orElseGet(Verdict.voters(live)::size);
-        if (voters != 2 || found.stream().anyMatch(it -> it.diagnostic().isError())) {
-            return found;
-        }
-        var what = "etcd has two members, so it stops whenever one of them does";
-        var it = Diagnostic.finding(Diagnostic.Severity.WARNING, "etcd/health", "", what, "add a third member");
-        return Lists.concat(List.of(new Finding(it)), found);
     }
 
     /** Withdraws the diagnosis of a lost quorum, and its advice. The members may have been read one by one while each restarted. */

@@ -1,12 +1,15 @@
 package io.kha.internal.model;
 
+import io.kha.Cluster;
 import io.kha.ClusterStatus;
+import io.kha.Diagnostic;
 import io.kha.EtcdMemberStatus;
 import io.kha.Health;
 import io.kha.Health.State;
 import io.kha.HostStatus;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Finding.Kind;
+import io.kha.internal.util.Lists;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +18,9 @@ import java.util.stream.Collectors;
 
 /** Judges a cluster's health by its status and by what the checks have found. */
 public final class Verdict {
+    /** The id of the check of etcd's members. */
+    public static final String ETCD_CHECK = "etcd/health";
+
     private Verdict() {}
 
     /** Judges a cluster. A host that has joined is not new, even if its Node is gone. Without an answer of the API, a fault does not show
@@ -50,6 +56,17 @@ public final class Verdict {
                 live.failuresTolerated(),
                 unexplained ? "kha could not make all checks" : live.reason(),
                 live.differs() || findings.stream().anyMatch(it -> it.is(Kind.DIFFERS)));
+    }
+
+    /** Adds a finding for an etcd of two members, which degrades a cluster although nothing has failed. */
+    public static List<Finding> withTwoMembers(List<Finding> found, Cluster cluster, ClusterStatus live) {
+        int voters = cluster.etcd().existing().map(it -> it.endpoints().size()).orElseGet(voters(live)::size);
+        if (voters != 2 || found.stream().anyMatch(it -> it.diagnostic().isError())) {
+            return found;
+        }
+        var what = "etcd has two members, so it stops whenever one of them does";
+        var it = Diagnostic.finding(Diagnostic.Severity.WARNING, ETCD_CHECK, "", what, "add a third member");
+        return Lists.concat(List.of(new Finding(it)), found);
     }
 
     /** Whether the API has answered with the list of nodes, which it cannot do without etcd's quorum. */

@@ -160,7 +160,7 @@ public final class CertificatesCheck extends NamedCheck implements ClassifyingCh
                             host.name(),
                             "the certificate in " + path + " cannot be read: " + e.getMessage(),
                             "check the file on the host"),
-                    Kind.NONE));
+                    Kind.SYMPTOM));
         }
         var ended = !life.end().isAfter(fleet.now());
         if (!ended && life.end().isAfter(fleet.now().plus(soon(life)))) {

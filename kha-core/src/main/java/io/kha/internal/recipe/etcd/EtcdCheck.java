@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
+import io.kha.internal.model.Verdict;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
@@ -44,7 +45,7 @@ import java.util.TreeMap;
  * close etcd is to losing its quorum.
  */
 public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, NeedsControlPlane {
-    static final String ID = "etcd/health";
+    static final String ID = Verdict.ETCD_CHECK;
 
     public EtcdCheck() {
         super(ID, Cluster::etcdMembers);
