@@ -106,14 +106,17 @@ abstract class OnTheLab {
         pause(Duration.ofMinutes(1));
     }
 
-    /** Waits until verify has nothing to say. */
+    /** Waits until verify has nothing to say, except that an etcd of two members needs a third. */
     void clean(String what, Duration limit) {
         clean(cluster, what, limit);
     }
 
     void clean(Cluster defined, String what, Duration limit) {
         eventually(what, limit, () -> {
-            var findings = kha.verify(defined).findings();
+            var findings = kha.verify(defined).findings().stream()
+                    .filter(it ->
+                            defined.etcdMembers().size() != 2 || !it.what().startsWith("etcd has two members"))
+                    .toList();
             return findings.isEmpty() ? "" : findings.toString();
         });
     }

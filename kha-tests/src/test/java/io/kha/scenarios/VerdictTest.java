@@ -1,5 +1,6 @@
 package io.kha.scenarios;
 
+import static io.kha.fixtures.Plans.confirmed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -18,7 +19,9 @@ import io.kha.Messages;
 import io.kha.Metrics;
 import io.kha.Outcome;
 import io.kha.Report;
+import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.internal.pki.Issuer;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Login;
@@ -28,6 +31,7 @@ import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Read;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -143,6 +147,19 @@ class VerdictTest {
         kha.apply(kha.plan(WITH_FLAG)).orThrow();
         is(WITH_FLAG, State.HEALTHY);
         is(CLUSTER, State.DIFFERS);
+    }
+
+    @Test
+    void aGivenCaDiffersUntilARotationHasInstalledIt() {
+        var ca = new Issuer(new SecureRandom(), () -> fleet.simulatedKey().orElseThrow())
+                .authority("given", Duration.ofDays(9000), fleet.clock().instant());
+        var given = CLUSTER.with(c -> c.pki(p -> p.frontProxyCa(ca.certificate(), ca.key())));
+        says(only(is(given, State.DIFFERS)), "not applied: pki.frontProxyCa", "use kha.planRotation");
+        for (var stage : Rotation.values()) {
+            kha.apply(confirmed(kha.planRotation(given, stage, Rotation.Key.FRONT_PROXY_CA)))
+                    .orThrow();
+        }
+        is(given, State.HEALTHY);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.node.VersionsCheck;
+import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ClassifyingCheck;
@@ -24,6 +25,8 @@ final class AppliedCheck extends NamedCheck implements ClassifyingCheck {
     private static final Pattern UNCOMPARED =
             Pattern.compile("(maintenance|downloads|programs|pools\\.[^.]+\\.(hosts|holdVersion))(\\..*)?");
 
+    private static final Pattern CA = Pattern.compile("pki\\.\\w+Ca(\\..*)?");
+
     AppliedCheck() {
         super("definition/applied", Cluster::hosts, new UnfinishedPart()::reads);
     }
@@ -40,11 +43,20 @@ final class AppliedCheck extends NamedCheck implements ClassifyingCheck {
                 .filter(setting -> !UNCOMPARED.matcher(setting).matches())
                 .distinct()
                 .toList();
+        // Only a rotation installs another CA, and it leaves no entry in the history.
+        boolean rotate = edited.stream().anyMatch(CA.asMatchPredicate())
+                && CaFiles.of(fleet.cluster()).stream().anyMatch(ca -> ca.awaitsRotation(fleet));
+        if (!rotate) {
+            edited = edited.stream().filter(CA.asMatchPredicate().negate()).toList();
+        }
         if (edited.isEmpty()) {
             return List.of();
         }
         var what = "the definition has edits that are not applied: " + Lists.few(edited);
-        return List.of(new Finding(warning(fleet, "", what, Remedy.APPLY.as("apply a plan")), Kind.UNAPPLIED));
+        var remedy = rotate
+                ? Remedies.of("to switch to the given CA, use ", Remedy.ROTATE)
+                : Remedy.APPLY.as("apply a plan");
+        return List.of(new Finding(warning(fleet, "", what, remedy), Kind.UNAPPLIED));
     }
 
     /** The apply is a root cause on the hosts where it has left work half done. */

@@ -129,6 +129,11 @@ public enum CaFiles {
                 .filter(it -> present(fleet).isEmpty() || digests(it).stream().anyMatch(present(fleet)::containsKey));
     }
 
+    /** Whether the definition gives another CA than the masters have. */
+    public boolean awaitsRotation(Fleet fleet) {
+        return given(fleet.cluster()).isPresent() && givenInUse(fleet).isEmpty();
+    }
+
     /** Makes certificates with the kind of keys that the definition asks for. */
     public static Issuer issuer(Source source, Cluster cluster) {
         return new Issuer(
