@@ -71,7 +71,7 @@ class RacesTest {
 
     @Test
     void hostsThatDoNotCompareTheEpochAreFound(TestInfo test) {
-        isFound(test, new Flaws(false, true, true), 11);
+        isFound(test, new Flaws(false, true, true), 16);
     }
 
     @Test
