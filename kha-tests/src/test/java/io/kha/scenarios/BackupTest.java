@@ -51,6 +51,8 @@ class BackupTest {
 
     private static final String KEYS = "/etc/kubernetes/pki/encryption.yaml";
 
+    private static final String KEYS_TEXT = "kind: EncryptionConfiguration # the Secrets' keys";
+
     private Cluster cluster = Cluster.of(
             "prod",
             c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", KEYS)))
@@ -76,7 +78,7 @@ class BackupTest {
     /** A cluster with one object from before its backup, and one from after. */
     private Backup backedUp() {
         bareHosts();
-        cluster.masters().forEach(master -> fleet.host(master.name()).write(KEYS, "the Secrets' keys"));
+        cluster.masters().forEach(master -> fleet.host(master.name()).write(KEYS, KEYS_TEXT));
         kha.apply(confirmed(kha.plan(cluster))).orThrow();
         create("before");
         var backup = Backup.at(folder.resolve("prod.zip"));
@@ -144,7 +146,7 @@ class BackupTest {
         var moved = kha.planRestore(cluster, backup);
         assertFalse(moved.toJson().contains("PRIVATE KEY") || moved.toJson().contains("Secrets' keys"));
         kha.apply(moved).orThrow();
-        assertEquals("the Secrets' keys", fleet.hosts().get(1).text(KEYS));
+        assertEquals(KEYS_TEXT, fleet.hosts().get(1).text(KEYS));
         isRestored();
     }
 
@@ -168,7 +170,7 @@ class BackupTest {
         var backup = backedUp();
         fleet.hosts().getFirst().delete(KEYS);
         kha.apply(kha.planRestore(cluster, backup)).orThrow();
-        assertEquals("the Secrets' keys", fleet.hosts().getFirst().text(KEYS));
+        assertEquals(KEYS_TEXT, fleet.hosts().getFirst().text(KEYS));
     }
 
     @Test

@@ -247,7 +247,7 @@ class DamagedNodesTest {
                 "",
                 List.of(),
                 Map.of(),
-                Map.of());
+                Map.of(), null);
         fleet.host("m1")
                 .write(
                         HistoryWrites.FILE,

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -150,6 +151,28 @@ class IssuerChangeTest {
         apply(cluster.with(c -> c.kubernetes(version.equals("1.30.2") ? "1.31.2" : "1.23.17")));
         assertIssuers(OWN, USUAL);
         tokens.assertNoneWasRefused();
+    }
+
+    /** Before Kubernetes 1.29, a patch cannot take the former issuer out of what the restored kubeadm-config gives a joining master. */
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true"})
+    void aMasterThatJoinsInARestoreGetsNoIssuerTwice(boolean applied, boolean otherEdit, @TempDir Path folder) {
+        var former = "https://id.example.org";
+        cluster = CrossingSite.bare(Layout.STACKED).definition.with(c -> c.kubernetes("1.28.15"));
+        cluster = with(FLAG, former);
+        fleet = CrossingSite.bare(Layout.STACKED).fleet;
+        kha = Built.kha(fleet);
+        kha.apply(kha.plan(cluster)).orThrow();
+        var before = Backup.at(folder.resolve("before"));
+        kha.backup(cluster, before);
+        cluster = with(FLAG, OWN);
+        if (applied) {
+            apply(cluster);
+        }
+        fleet.crash(fleet.host("m1"));
+        cluster = (otherEdit ? with("v", "3") : cluster).with(c -> c.masters(CrossingSite.named("m2 m3 m4")));
+        kha.apply(confirmed(kha.planRestore(cluster, before))).orThrow();
+        assertIssuers(OWN, former);
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.kha.internal.operations;
 
+import io.kha.internal.recipe.restore.LeftWork;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -239,7 +240,8 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 digest(origin.plan()),
                 absent.stream().sorted().toList(),
                 RecordedAddresses.toRecord(fleet.cluster()),
-                Map.of());
+                Map.of(),
+                Restore.by(recipe).isPresent() ? LeftWork.isNone(origin.plan(), fleet) : null);
         var durations = new Durations(origin.plan().steps(), fleet);
         // A run that continues another finds some work half done.
         boolean typical = history.newest().map(History.Entry::ended).orElse(true);

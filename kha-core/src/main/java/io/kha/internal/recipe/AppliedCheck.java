@@ -38,7 +38,7 @@ final class AppliedCheck extends NamedCheck implements ClassifyingCheck {
         if (unfinished.isPresent()) {
             return List.of(unfinished(unfinished.get(), fleet));
         }
-        var edited = history.pendingEdits(fleet).stream()
+        var edited = history.unappliedEdits(fleet).stream()
                 .map(Highlight::subject)
                 .filter(setting -> !UNCOMPARED.matcher(setting).matches())
                 .distinct()

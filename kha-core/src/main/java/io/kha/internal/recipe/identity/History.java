@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import io.kha.Diagnostic;
 import io.kha.Highlight;
 import io.kha.Host;
@@ -61,6 +62,7 @@ public record History(List<Entry> entries) {
      * @param absent the names of the hosts that the run was allowed to leave out
      * @param addresses by host name, the addresses of the leaving hosts that the definition has by DNS name
      * @param seconds by kind of work, the time that the run has measured for one unit of it
+     * @param tookEdits whether a restore has applied the whole definition, and left no work for the next apply
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Entry(
@@ -78,7 +80,8 @@ public record History(List<Entry> entries) {
             String plan,
             List<String> absent,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> addresses,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Double> seconds) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Double> seconds,
+ @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean tookEdits) {
         public Entry {
             began = Instant.parse(began).toString();
             List.of(author, kha, operation, definition).forEach(Objects::requireNonNull);
@@ -118,7 +121,7 @@ public record History(List<Entry> entries) {
                     plan,
                     absent,
                     addresses,
-                    measured);
+                    measured, tookEdits);
         }
     }
 
@@ -185,8 +188,17 @@ public record History(List<Entry> entries) {
 
     /** The edits since the last ordinary apply, which a restore may have left out. It always follows those of hosts and the version. */
     public List<Highlight> pendingEdits(Fleet fleet) {
+        return editsSince(entry -> !isRestore(entry), fleet);
+    }
+
+    /** The same, without those that a restore is known to have applied. */
+    public List<Highlight> unappliedEdits(Fleet fleet) {
+        return editsSince(entry -> !isRestore(entry) || Boolean.TRUE.equals(entry.tookEdits()), fleet);
+    }
+
+    private List<Highlight> editsSince(Predicate<Entry> counts, Fleet fleet) {
         return entries.stream()
-                .filter(entry -> entry.ended() && !isRestore(entry))
+                .filter(entry -> entry.ended() && counts.test(entry))
                 .limit(1)
                 .flatMap(last -> Edits.between(last.form(), NormalForm.of(fleet.cluster(), fleet.inventory())).stream())
                 .filter(edit -> !edit.subject()

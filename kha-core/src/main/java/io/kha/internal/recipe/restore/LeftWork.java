@@ -1,5 +1,9 @@
 package io.kha.internal.recipe.restore;
 
+import io.kha.internal.recipe.backup.SavedHistory;
+import io.kha.internal.render.AccountIssuers;
+import io.kha.ErrorCode;
+import io.kha.Plan;
 import io.kha.Diagnostic;
 import io.kha.Highlight;
 import io.kha.Host;
@@ -53,6 +57,10 @@ import java.util.stream.Stream;
  * plan that finishes a restore takes the add-ons, so that a broken one cannot keep it from ending.
  */
 public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
+    private static final String PLACE = "restore";
+
+    private static final String ISSUER = "kubeadm\\.extraArgs(\\.apiserver(\\." + AccountIssuers.FLAG + ".*)?)?";
+
     /** An item of a list that serves only workloads or people. */
     private static final Pattern EXTRA = Pattern.compile(
             "(?:pools\\.[^.]+\\.)?(?:system\\.|kubeadm\\.)?((?:packages|services|modules|sysctl|kubectlUsers)\\..+?)(?:\\.service)?");
@@ -65,6 +73,13 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
         return Restore.by(plan.recipe())
                 .map(restore -> new LeftWork(restore, plan, plan.fleet()).leave())
                 .orElse(List.of());
+    }
+
+    /** Whether a restore that is being applied takes all edits, and has no warning of work that it leaves. */
+    public static boolean isNone(Plan plan, Fleet fleet) {
+        return !fleet.leavesEdits(Fleet.API)
+                && plan.problems().stream()
+                        .noneMatch(it -> it.where().equals(PLACE) && it.code().equals(ErrorCode.UNFINISHED_WORK));
     }
 
     /** The words before a plan's list of pending edits. */
@@ -190,7 +205,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
         var remedy = Remedies.of("afterwards apply ", Remedy.NEW_PLAN)
                 .and(leaves ? ", also if the restore fails for lack of a pending edit" : "");
         return leaves || addons || !work.isEmpty()
-                ? List.of(Reported.warning(fleet, "restore", what, remedy))
+                ? List.of(Reported.warning(fleet, PLACE, what, remedy))
                 : List.of();
     }
 
@@ -260,7 +275,12 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                 && changes(since, "images\\.repository|network")
                 && drops(since, "images\\.(login|mirror|archives)|system\\.proxy");
         boolean grows = !cluster.etcd().isStacked() && changes(edits, "etcd\\.extraArgs\\.quota-backend-bytes");
-        return masters.isEmpty() || moves || grows || pulls || ((settings || units) && (encrypts || lacks));
+        // Patches give a new master the definition's issuers. The other masters have to accept them, and with one of them also in the restored kubeadm-config, its API server may not start.
+        boolean reissues = joins
+                && AccountIssuers.of(cluster).size() > 1
+                && (edits.stream().anyMatch(edit -> edit.subject().matches(ISSUER))
+                        || restore.backup().filter(it -> SavedHistory.hasSettings(it.contents(), ISSUER, fleet)).isEmpty());
+        return masters.isEmpty() || moves || reissues || grows || pulls || ((settings || units) && (encrypts || lacks));
     }
 
     /** These files are named after their content, so a backup that was made after an edit lacks the former ones. */

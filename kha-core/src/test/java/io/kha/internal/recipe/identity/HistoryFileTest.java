@@ -37,7 +37,7 @@ class HistoryFileTest {
                 "",
                 List.of(),
                 Map.of(),
-                Map.of());
+                Map.of(), null);
     }
 
     @Test
