@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Damages each file that the control plane reads, and deletes each object of the system add-ons. verify may call the cluster healthy only
- * if all that worked still works after a restart. {@code -Dkha.stride=1} takes all damages.
+ * if all that worked still works after a restart. {@code -Dkha.stride=1} takes all damages, and {@code -Dkha.damages=PATTERN}
+ * those whose description has a match.
  */
 class DamageSweepTest {
     private record Damage(String what, Consumer<SimulatedFleet> make) {}
@@ -46,10 +47,12 @@ class DamageSweepTest {
             ofFiles(whole.host(hosts.get(random.nextInt(hosts.size())).name()), random, all);
         }
         ofObjects(whole, all);
+        var chosen = Pattern.compile(System.getProperty("kha.damages", ""));
+        all.removeIf(it -> !chosen.matcher(it.what()).find());
         Collections.shuffle(all, random);
         var wrong = new ArrayList<String>();
         int harmful = 0;
-        for (var damage : all.subList(0, Math.ceilDiv(all.size(), Sample.stride(8)))) {
+        for (var damage : all.subList(0, Math.ceilDiv(all.size(), Sample.stride(chosen.pattern().isEmpty() ? 8 : 1)))) {
             var fleet = Fleets.copy(whole);
             damage.make().accept(fleet);
             boolean healthy = isHealthy(fleet, cluster);

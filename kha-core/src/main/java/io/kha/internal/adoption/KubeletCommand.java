@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param unit the text of the unit, followed by its drop-ins
  */
 public record KubeletCommand(Seen seen, String unit) {
-    static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
+    public static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
     static final String KUBEADMS = "KUBELET_KUBEADM_ARGS";
     static final Read.File KUBESPRAYS_FILE = Read.text("/etc/kubernetes/kubelet.env");
     static final List<Read.File> WRITTEN = Stream.of(
@@ -44,7 +44,7 @@ public record KubeletCommand(Seen seen, String unit) {
     }
 
     /** The command of the kubelet's next start. */
-    static KubeletCommand of(Seen seen) {
+    public static KubeletCommand of(Seen seen) {
         return new KubeletCommand(seen, seen.get(UNIT).out());
     }
 
@@ -91,7 +91,12 @@ public record KubeletCommand(Seen seen, String unit) {
         return flags;
     }
 
-    boolean hasArguments() {
+    /** Whether the unit starts a kubelet. Drop-ins do not help if the unit's own file is missing or empty. */
+    public boolean startsKubelet() {
+        return DROP_IN.split(unit, 2)[0].contains("[Service]") && line().contains("kubelet");
+    }
+
+    public boolean hasArguments() {
         return line().contains(" ");
     }
 

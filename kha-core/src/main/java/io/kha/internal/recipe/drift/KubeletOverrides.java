@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 /** Finds the definition's fields that the running kubelet takes from a flag or from a file of its {@code --config-dir} instead. */
 final class KubeletOverrides implements Comparison {
     /** Prints the command line with a tab after each word, and then each of those files after a form feed and its path. */
-    private static final Read.Command PROCESS = Read.passing("bash", "-c", """
+    static final Read.Command PROCESS = Read.passing("bash", "-c", """
             LC_ALL=C; shopt -s globstar nullglob
             pid=$(systemctl show -p MainPID kubelet) && line=$(tr '\\0\\n' '\\t ' <"/proc/${pid#*=}/cmdline") || exit 0
             echo "$line"

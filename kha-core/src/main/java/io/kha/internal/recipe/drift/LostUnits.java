@@ -1,5 +1,12 @@
 package io.kha.internal.recipe.drift;
 
+import io.kha.internal.recipe.node.KubernetesFiles;
+import io.kha.internal.remedy.Remedies;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.adoption.KubeletCommand;
+import io.kha.internal.recipe.state.KeptPrograms;
+import io.kha.internal.util.Lists;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.binaries.HostUnit;
@@ -29,13 +36,49 @@ final class LostUnits implements Comparison {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return units(scope.host(), scope.cluster()).keySet().stream()
+        var reads = units(scope.host(), scope.cluster()).keySet().stream()
                 .<Read<?>>flatMap(unit -> Stream.of(new Read.Unit(unit), Read.text(FOLDER + unit)))
                 .toList();
+        return isOfKubeadm(scope.host(), scope.cluster())
+                ? Lists.concat(reads, KeptPrograms.READS, List.of(KubeletCommand.UNIT, KubeletOverrides.PROCESS))
+                : reads;
+    }
+
+    private static boolean isOfKubeadm(Host host, Cluster cluster) {
+        return cluster.binaries().isEmpty() && Where.isNode(cluster, host);
     }
 
     @Override
     public List<Drift> drift(Seen seen, Fleet fleet) {
+        return Lists.concat(ofOwnUnits(seen, fleet), ofKubelet(seen, fleet.cluster()));
+    }
+
+    /** kubeadm's kubelet may be a package's or another installer's, so systemd is asked for its files. Its flags are in a drop-in. */
+    private static List<Drift> ofKubelet(Seen seen, Cluster cluster) {
+        if (!isOfKubeadm(seen.host(), cluster)
+                || !seen.unit(Names.KUBELET).isActive()
+                || seen.get(KubeletCommand.UNIT).exit() > 1) {
+            return List.of();
+        }
+        var next = KubeletCommand.of(seen);
+        boolean hasFlags = seen.get(KubeletOverrides.PROCESS).out().contains("\t--kubeconfig");
+        if (next.startsKubelet() && (next.hasArguments() || !hasFlags)) {
+            return List.of();
+        }
+        var what = next.startsKubelet()
+                ? "has lost the drop-in with its flags, so the kubelet would start without them"
+                : "is missing or damaged, so the kubelet would not start again";
+        var byHand = Remedies.manual(
+                        "reinstall the kubelet and kubeadm packages at their present version, or copy the unit's files from another node, and run ")
+                .on(seen.host())
+                .and(Remedies.command(seen.host(), "systemctl daemon-reload"), " on the host");
+        return List.of(
+                KubernetesFiles.sent(cluster) && !KeptPrograms.on(seen, cluster)
+                        ? new Drift(Names.KUBELET, Drift.Kind.LOST, what, LostFiles.APPLY)
+                        : new Drift(Names.KUBELET, Drift.Kind.BROKEN, what, byHand));
+    }
+
+    private static List<Drift> ofOwnUnits(Seen seen, Fleet fleet) {
         return units(seen.host(), fleet.cluster()).entrySet().stream()
                 .filter(unit -> seen.unit(unit.getKey()).isActive()
                         && seen.text(FOLDER + unit.getKey())
