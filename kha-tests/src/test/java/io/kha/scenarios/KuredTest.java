@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.render.AccountIssuers;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -121,6 +122,23 @@ class KuredTest {
             kha.apply(kha.plan(CLUSTER)).orThrow();
             assertEquals("kha", locks.getLast().text("nodeID"));
             assertEquals(Doc.NOTHING, lock());
+        }
+    }
+
+    @Test
+    void anApplyThatRestartsNothingReleasesTheLockOfAFailedOne() {
+        install("kured", "");
+        fleet.failAt(point -> runs(point, "set-control-plane"), Fault.exit(1, "broken"));
+        try (var kha = Built.kha(fleet)) {
+            assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(RESTARTED)));
+            fleet.hosts().forEach(host -> host.delete(AccountIssuers.CHANGING));
+            assertEquals("kha", lock().text("nodeID"));
+            var plan = kha.plan(CLUSTER);
+            assertEquals(List.of(), plan.steps());
+            assertTrue(plan.problems().toString().contains("this apply releases it"), plan::summary);
+            kha.apply(plan).orThrow();
+            assertEquals(Doc.NOTHING, lock());
+            assertEquals(List.of(), kha.plan(CLUSTER).problems());
         }
     }
 

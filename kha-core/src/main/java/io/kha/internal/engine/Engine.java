@@ -255,7 +255,7 @@ public final class Engine implements AutoCloseable {
         var recorder = new Recorder(
                 plan, job, connections, survey, view(plan.cluster(), facts, job.inventory()), origin, reporter);
         try {
-            if (plan.isEmpty()) {
+            if (plan.isEmpty() && !KuredTurns.areAnnounced(plan)) {
                 return recorder.alone(facts);
             }
             var cells = new CellBox(source);

@@ -50,6 +50,10 @@ final class KuredTurns {
     private final Set<Graph.Node> working = new HashSet<>();
     private boolean busy;
     private boolean held;
+
+    /** Whether the lock may still have the entry of an earlier apply. */
+    private boolean inherited;
+
     private int tries;
     private String told = "";
     private volatile Batch request = Batch.reading(List.of());
@@ -59,7 +63,12 @@ final class KuredTurns {
         this.plan = plan;
         this.run = run;
         this.schedule = schedule;
-        announced = plan.problems().stream().anyMatch(it -> it.where().equals(KuredLock.PLACE));
+        announced = areAnnounced(plan);
+        inherited = announced;
+    }
+
+    static boolean areAnnounced(Plan plan) {
+        return plan.problems().stream().anyMatch(it -> it.where().equals(KuredLock.PLACE));
     }
 
     /** Whether a step has to wait for the lock before these operations. Its host is woken when it may go on. */
@@ -87,7 +96,7 @@ final class KuredTurns {
             return;
         }
         // The release comes first, so that kured can have a turn between two nodes.
-        if (held && working.isEmpty() && admitted.isEmpty()) {
+        if ((held || (inherited && going && schedule.complete())) && working.isEmpty() && admitted.isEmpty()) {
             submit(api -> () -> release(api), this::released);
         } else if (!asking.isEmpty()) {
             submit(api -> () -> take(api), this::taken);
@@ -149,6 +158,7 @@ final class KuredTurns {
         }
         tries = 0;
         held = false;
+        inherited = false;
     }
 
     private void pause(Host host) {
@@ -157,13 +167,6 @@ final class KuredTurns {
     }
 
     private String take(Tasks.Work<Reply> api) throws InterruptedException {
-        if (lock == null) {
-            var sets = get(api, KuredLock.DAEMON_SETS);
-            if (!sets.found()) {
-                return "the API answers " + sets.status();
-            }
-            lock = KuredLock.among(Doc.parse(sets.body()).at("items").items()).orElse(null);
-        }
         return change(api, (it, daemonSet) -> {
             var now = run.clock().get();
             var rebooting = new ArrayList<String>();
@@ -197,6 +200,13 @@ final class KuredTurns {
 
     /** There is nothing to do if kured has been removed. */
     private String change(Tasks.Work<Reply> api, Change change) throws InterruptedException {
+        if (lock == null) {
+            var sets = get(api, KuredLock.DAEMON_SETS);
+            if (!sets.found()) {
+                return "the API answers " + sets.status();
+            }
+            lock = KuredLock.among(Doc.parse(sets.body()).at("items").items()).orElse(null);
+        }
         var it = lock;
         if (it == null) {
             return "";

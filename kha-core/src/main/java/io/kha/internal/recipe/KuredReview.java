@@ -1,5 +1,7 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.step.Fleet;
+import io.kha.internal.recipe.identity.History;
 import io.kha.Diagnostic;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.KuredLock;
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Announces that an apply takes turns with kured. The engine takes kured's lock only for a plan with this warning. */
+/** Announces that an apply takes turns with kured. The engine takes and releases kured's lock only for a plan with this warning. */
 final class KuredReview {
     /** These stop the whole API, without which kured reboots nothing. */
     private static final Set<Outage> WHOLE = EnumSet.of(Outage.RESET, Outage.RESTORE, Outage.UNDO);
@@ -29,27 +31,45 @@ final class KuredReview {
 
     static List<Diagnostic> warnings(Draft plan) {
         var fleet = plan.fleet().advisory();
-        if (!interrupts(plan)) {
+        boolean interrupts = interrupts(plan);
+        if (!interrupts && !followsFailure(plan)) {
             return List.of();
         }
         var sets =
                 Known.asked(() -> ApiLists.items(fleet, new Read.Api(KuredLock.DAEMON_SETS))).orElse(List.of()).stream()
                         .map(Doc::new)
                         .toList();
-        return KuredLock.among(sets).stream()
-                .map(lock -> sets.stream()
-                        .filter(set -> set.namespace().equals(lock.namespace())
-                                && set.name().equals(lock.name()))
-                        .flatMap(set -> lock.holders(set, fleet.now()).stream())
-                        .map(Shown::visible)
-                        .toList())
-                .map(holders -> Reported.warning(
-                        fleet,
-                        KuredLock.PLACE,
-                        "kha takes turns with kured: it holds kured's lock while a node is out of service, and waits while kured reboots one"
-                                + (holders.isEmpty() ? "" : ". The lock is held now by " + Lists.few(holders)),
-                        Remedies.of("allow time for kured's reboots")))
-                .toList();
+        var lock = KuredLock.among(sets).orElse(null);
+        if (lock == null) {
+            return List.of();
+        }
+        var set = sets.stream()
+                .filter(it -> it.namespace().equals(lock.namespace()) && it.name().equals(lock.name()))
+                .findFirst()
+                .orElse(Doc.NOTHING);
+        if (!interrupts) {
+            var what = "an apply that did not finish still holds kured's lock, and this apply releases it";
+            var remedy = Remedies.of("check first that all nodes are in service");
+            return lock.released(set).isPresent() ? List.of(Reported.warning(fleet, KuredLock.PLACE, what, remedy)) : List.of();
+        }
+        var holders = lock.holders(set, fleet.now()).stream().map(Shown::visible).toList();
+        return List.of(Reported.warning(
+                fleet,
+                KuredLock.PLACE,
+                "kha takes turns with kured: it holds kured's lock while a node is out of service, and waits while kured reboots one"
+                        + (holders.isEmpty() ? "" : ". The lock is held now by " + Lists.few(holders)),
+                Remedies.of("allow time for kured's reboots")));
+    }
+
+    /** Only then can a lock of kha's be left, so other plans do not ask for it. */
+    private static boolean followsFailure(Draft plan) {
+        return Known.orElse(() -> History.of(plan.fleet()).newest().filter(last -> !last.ended()).isPresent(), false)
+                && plan.fleet().advisory().answers(Fleet.API)
+                && !stopsAll(plan);
+    }
+
+    private static boolean stopsAll(Draft plan) {
+        return Availability.of(plan).stream().anyMatch(it -> WHOLE.contains(it.outage()));
     }
 
     private static boolean interrupts(Draft plan) {
@@ -68,6 +88,6 @@ final class KuredReview {
                                         hosts.named(it.host()),
                                         plan.fleet().cluster(),
                                         plan.ops().apply(it)))
-                && Availability.of(plan).stream().noneMatch(it -> WHOLE.contains(it.outage()));
+                && !stopsAll(plan);
     }
 }
