@@ -164,6 +164,18 @@ class SystemAddonsTest {
         assertTrue(kha.planRenewal(wanted).diff().contains("kubelet-server-kha.pem"));
     }
 
+    @Test
+    void onlyARenewalRestartsAKubeletThatWaitsForItsCertificate() {
+        var wanted = CLUSTER.with(c -> c.kubeadm(k -> k.kubelet(Map.of("serverTLSBootstrap", true))));
+        Converged.to(kha, wanted);
+        var node = fleet.host(wanted.hosts().getLast().name());
+        var current = "/var/lib/kubelet/pki/kubelet-server-current.pem";
+        node.delete(current);
+        assertEquals(List.of(), kha.plan(wanted).steps());
+        kha.apply(kha.planRenewal(wanted)).orThrow();
+        assertTrue(node.file(current).exists());
+    }
+
     private Report degraded(String finding) {
         var report = kha.verify(CLUSTER);
         assertEquals(Health.State.DEGRADED, report.health().orElseThrow().state(), report::toString);

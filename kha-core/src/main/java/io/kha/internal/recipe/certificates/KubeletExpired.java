@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.certificates;
 
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.NodeFiles;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.KubeletServing;
@@ -44,6 +46,8 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
     private static final Read.Certificates SERVER = new Read.Certificates(PKI + "kubelet-server-current.pem");
     private static final Read.Certificates SELF_SIGNED = new Read.Certificates(PKI + "kubelet.crt");
 
+    private static final Read.File CONFIG = Read.text(NodeFiles.KUBELET_PATH);
+
     /** The reads for {@link #hasExpired}. */
     public static final List<Read<?>> READS = List.copyOf(CLIENT);
 
@@ -57,22 +61,24 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
     }
 
     private final Unrepaired unrepaired;
+    private final boolean renewal;
 
     public KubeletExpired() {
-        this(Unrepaired.NONE);
+        this(Unrepaired.NONE, false);
     }
 
-    private KubeletExpired(Unrepaired unrepaired) {
+    private KubeletExpired(Unrepaired unrepaired, boolean renewal) {
         super(
                 StepId.KUBELET_EXPIRED,
                 "the kubelet's certificate has not expired",
-                Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read(), CURRENT, SERVER)));
+                Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read(), CURRENT, SERVER, CONFIG)));
         this.unrepaired = unrepaired;
+        this.renewal = renewal;
     }
 
     @Override
     public Step inRenewal(Unrepaired skipped) {
-        return new KubeletExpired(skipped);
+        return new KubeletExpired(skipped, true);
     }
 
     @Override
@@ -108,16 +114,21 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
     }
 
     /**
-     * Signs the serving certificate of a kubelet that would request it, because Kubernetes approves no such request. A new node gets it
-     * before its kubelet starts.
+     * Signs the serving certificate of a kubelet that would request it, because Kubernetes approves no such request. A kubelet reads the
+     * file only when it starts. So an apply signs it for a node that is new or about to get the setting, and a renewal for the others.
      */
     private Decision serving(Seen seen, Fleet fleet) {
         if (!lacksServing(seen, fleet) || unrepaired.stops(seen.host(), fleet)) {
             return Decision.satisfied();
         }
+        boolean requests = Roles.isNode(seen)
+                && Documents.first(seen.text(CONFIG.path())).path("serverTLSBootstrap").asBoolean(false);
+        if (requests != renewal) {
+            return Decision.satisfied();
+        }
         var written = KubeletCertificates.server(seen.host(), fleet);
         var makes = Map.<Read<?>, Object>of(SERVER, Op.Unsettled.UNSETTLED);
-        var link = Roles.isNode(seen)
+        var link = renewal
                 ? HostScript.of("renew-kubelet", "server")
                         .restarting(seen.host(), fleet.cluster())
                         .attached(Duration.ofMinutes(3), makes)

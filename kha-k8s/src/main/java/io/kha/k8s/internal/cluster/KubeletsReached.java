@@ -86,8 +86,7 @@ final class KubeletsReached extends ApiCheck {
                 "check the names in the CSR, and run ",
                 Remedies.command(List.of(), "kubectl certificate approve " + request));
         return KubeletServing.isRequested(cluster, node)
-                ? Remedy.APPLY
-                        .as("apply the cluster, which signs the certificate")
+                ? Remedies.of("apply ", Remedy.RENEW, ", which signs the certificate and restarts the kubelet")
                         .or("or ", approval)
                 : approval;
     }
