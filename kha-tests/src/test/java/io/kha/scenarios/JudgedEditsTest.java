@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Etcd;
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Diagnostic;
@@ -154,7 +155,7 @@ class JudgedEditsTest {
     }
 
     @Test
-    void aUnitThatForcesANewClusterIsAnError() {
+    void aUnitThatForcesANewClusterIsAnError_andGetsNoMember() {
         var external = Definition.parse(FirstRemedy.YAML.replace("{stacked: true}", "{}"));
         try (var operator = new FirstRemedy(Built.fleet(external), external)) {
             var host = operator.fleet.host("m2");
@@ -163,6 +164,11 @@ class JudgedEditsTest {
             assertFalse(operator.findings().toString().contains("drops all other members"));
             host.write(EtcdUnit.ENVIRONMENT, before + "ETCD_FORCE_NEW_CLUSTER=true\n");
             says(operator.findings().stream().filter(Diagnostic::isError).toList(), "drops all other members");
+
+            var grown = external.with(c -> c.etcd(Etcd.external("m1", "m2", "m3", "w1")));
+            says(operator.kha.plan(grown).errors(), "drops all other members");
+            host.write(EtcdUnit.ENVIRONMENT, before);
+            assertEquals(List.of(), operator.kha.plan(grown).errors());
         }
     }
 

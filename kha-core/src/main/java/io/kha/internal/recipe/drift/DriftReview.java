@@ -78,7 +78,7 @@ public final class DriftReview {
         if (!copies.isEmpty()) {
             return copies;
         }
-        return each(
+        var files = each(
                 plan,
                 (seen, ops) -> InvalidFiles.on(seen, fleet, rewrite).stream()
                         .filter(_ -> HostScript.subjects("rebuild", ops).isEmpty())
@@ -90,6 +90,17 @@ public final class DriftReview {
                                                         .contains(it))
                                 ? Reported.error(fleet, seen.host().name(), it.sentence(), it.remedy())
                                 : Reported.warning(fleet, seen.host().name(), it.sentence(), it.remedy())));
+        return !restores && StepId.ETCD_JOINED.isAmong(plan.steps())
+                ? Lists.concat(files, ofEtcdUnits(fleet.advisory()))
+                : files;
+    }
+
+    private static List<Diagnostic> ofEtcdUnits(Fleet fleet) {
+        return fleet.answering(fleet.cluster().etcdMembers()).stream()
+                .flatMap(member ->
+                        Known.asked(() -> new EtcdUnitFlags().drift(fleet.seen(member), fleet)).orElse(List.of()).stream()
+                                .map(it -> Reported.error(fleet, member.name(), it.sentence(), it.remedy())))
+                .toList();
     }
 
     private static boolean restartsKubelet(List<Op> ops) {
