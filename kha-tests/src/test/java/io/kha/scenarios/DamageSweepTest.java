@@ -52,7 +52,8 @@ class DamageSweepTest {
         Collections.shuffle(all, random);
         var wrong = new ArrayList<String>();
         int harmful = 0;
-        for (var damage : all.subList(0, Math.ceilDiv(all.size(), Sample.stride(chosen.pattern().isEmpty() ? 8 : 1)))) {
+        for (var damage : all.subList(
+                0, Math.ceilDiv(all.size(), Sample.stride(chosen.pattern().isEmpty() ? 8 : 1)))) {
             var fleet = Fleets.copy(whole);
             damage.make().accept(fleet);
             boolean healthy = isHealthy(fleet, cluster);

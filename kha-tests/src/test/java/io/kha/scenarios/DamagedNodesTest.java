@@ -247,7 +247,8 @@ class DamagedNodesTest {
                 "",
                 List.of(),
                 Map.of(),
-                Map.of(), null);
+                Map.of(),
+                null);
         fleet.host("m1")
                 .write(
                         HistoryWrites.FILE,

@@ -152,9 +152,10 @@ class DeepVerificationTest {
     @Test
     void aNodeUnderPressureIsNamedByVerifyAndStatus() {
         fleet.host("w1").fillDisk();
-        says(
-                "ERROR nodes/healthy w1: the node has DiskPressure",
-                kha.verify(cluster).findings());
+        var findings = kha.verify(cluster).findings();
+        assertEquals(1, findings.size(), findings::toString);
+        says("ERROR host/fit w1: only 0 MiB are free on /", findings);
+        says("nodes/healthy (w1: the node has DiskPressure", findings);
         var status = kha.status(cluster);
         assertEquals(List.of("DiskPressure"), status.host("w1").pressure());
         assertEquals(List.of(), status.host("w2").pressure());

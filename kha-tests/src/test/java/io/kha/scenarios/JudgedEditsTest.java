@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.Etcd;
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.Endpoint;
+import io.kha.Etcd;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.testing.SimulatedFleet;

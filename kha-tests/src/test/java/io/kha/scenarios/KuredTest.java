@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.render.AccountIssuers;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -16,6 +15,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.render.AccountIssuers;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;

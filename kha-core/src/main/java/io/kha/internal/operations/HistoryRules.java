@@ -1,6 +1,5 @@
 package io.kha.internal.operations;
 
-import io.kha.internal.recipe.restore.LeftWork;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -16,6 +15,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.kubeadm.InitDocument;
+import io.kha.internal.recipe.restore.LeftWork;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.state.Roles;

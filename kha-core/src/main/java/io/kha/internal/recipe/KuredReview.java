@@ -1,14 +1,14 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.step.Fleet;
-import io.kha.internal.recipe.identity.History;
 import io.kha.Diagnostic;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.KuredLock;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Interrupting;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
@@ -44,15 +44,19 @@ final class KuredReview {
             return List.of();
         }
         var set = sets.stream()
-                .filter(it -> it.namespace().equals(lock.namespace()) && it.name().equals(lock.name()))
+                .filter(it ->
+                        it.namespace().equals(lock.namespace()) && it.name().equals(lock.name()))
                 .findFirst()
                 .orElse(Doc.NOTHING);
         if (!interrupts) {
             var what = "an apply that did not finish still holds kured's lock, and this apply releases it";
             var remedy = Remedies.of("check first that all nodes are in service");
-            return lock.released(set).isPresent() ? List.of(Reported.warning(fleet, KuredLock.PLACE, what, remedy)) : List.of();
+            return lock.released(set).isPresent()
+                    ? List.of(Reported.warning(fleet, KuredLock.PLACE, what, remedy))
+                    : List.of();
         }
-        var holders = lock.holders(set, fleet.now()).stream().map(Shown::visible).toList();
+        var holders =
+                lock.holders(set, fleet.now()).stream().map(Shown::visible).toList();
         return List.of(Reported.warning(
                 fleet,
                 KuredLock.PLACE,
@@ -63,7 +67,12 @@ final class KuredReview {
 
     /** Only then can a lock of kha's be left, so other plans do not ask for it. */
     private static boolean followsFailure(Draft plan) {
-        return Known.orElse(() -> History.of(plan.fleet()).newest().filter(last -> !last.ended()).isPresent(), false)
+        return Known.orElse(
+                        () -> History.of(plan.fleet())
+                                .newest()
+                                .filter(last -> !last.ended())
+                                .isPresent(),
+                        false)
                 && plan.fleet().advisory().answers(Fleet.API)
                 && !stopsAll(plan);
     }

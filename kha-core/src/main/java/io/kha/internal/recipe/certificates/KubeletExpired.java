@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.certificates;
 
-import io.kha.internal.adoption.Documents;
-import io.kha.internal.adoption.NodeFiles;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.recipe.base.ApiLists;
@@ -122,7 +122,9 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
             return Decision.satisfied();
         }
         boolean requests = Roles.isNode(seen)
-                && Documents.first(seen.text(CONFIG.path())).path("serverTLSBootstrap").asBoolean(false);
+                && Documents.first(seen.text(CONFIG.path()))
+                        .path("serverTLSBootstrap")
+                        .asBoolean(false);
         if (requests != renewal) {
             return Decision.satisfied();
         }

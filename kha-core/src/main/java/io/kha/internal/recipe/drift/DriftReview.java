@@ -98,7 +98,9 @@ public final class DriftReview {
     private static List<Diagnostic> ofEtcdUnits(Fleet fleet) {
         return fleet.answering(fleet.cluster().etcdMembers()).stream()
                 .flatMap(member ->
-                        Known.asked(() -> new EtcdUnitFlags().drift(fleet.seen(member), fleet)).orElse(List.of()).stream()
+                        Known.asked(() -> new EtcdUnitFlags().drift(fleet.seen(member), fleet))
+                                .orElse(List.of())
+                                .stream()
                                 .map(it -> Reported.error(fleet, member.name(), it.sentence(), it.remedy())))
                 .toList();
     }

@@ -1,18 +1,18 @@
 package io.kha.internal.recipe.drift;
 
-import io.kha.internal.recipe.node.KubernetesFiles;
-import io.kha.internal.remedy.Remedies;
-import io.kha.internal.recipe.base.Names;
-import io.kha.internal.recipe.base.Where;
-import io.kha.internal.adoption.KubeletCommand;
-import io.kha.internal.recipe.state.KeptPrograms;
-import io.kha.internal.util.Lists;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.adoption.KubeletCommand;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.HostUnit;
+import io.kha.internal.recipe.node.KubernetesFiles;
+import io.kha.internal.recipe.state.KeptPrograms;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Scope;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;

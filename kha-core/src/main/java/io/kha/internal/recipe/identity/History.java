@@ -4,7 +4,6 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import org.jspecify.annotations.Nullable;
 import io.kha.Diagnostic;
 import io.kha.Highlight;
 import io.kha.Host;
@@ -30,6 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
 /**
@@ -81,7 +81,9 @@ public record History(List<Entry> entries) {
             List<String> absent,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> addresses,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Double> seconds,
- @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean tookEdits) {
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Boolean tookEdits) {
         public Entry {
             began = Instant.parse(began).toString();
             List.of(author, kha, operation, definition).forEach(Objects::requireNonNull);
@@ -121,7 +123,8 @@ public record History(List<Entry> entries) {
                     plan,
                     absent,
                     addresses,
-                    measured, tookEdits);
+                    measured,
+                    tookEdits);
         }
     }
 

@@ -1,16 +1,15 @@
 package io.kha.internal.recipe.restore;
 
-import io.kha.internal.recipe.backup.SavedHistory;
-import io.kha.internal.render.AccountIssuers;
-import io.kha.ErrorCode;
-import io.kha.Plan;
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Highlight;
 import io.kha.Host;
+import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.nodes.Runtimes;
+import io.kha.internal.recipe.backup.SavedHistory;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.ServingCertificate;
@@ -23,6 +22,7 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.recipe.upgrade.PoliciesKept;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.AccountIssuers;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.EtcdUnit;
@@ -204,9 +204,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                 : Diagnostics.of(start + " leaves work for the next apply").withDetail(": ", String.join(", ", work));
         var remedy = Remedies.of("afterwards apply ", Remedy.NEW_PLAN)
                 .and(leaves ? ", also if the restore fails for lack of a pending edit" : "");
-        return leaves || addons || !work.isEmpty()
-                ? List.of(Reported.warning(fleet, PLACE, what, remedy))
-                : List.of();
+        return leaves || addons || !work.isEmpty() ? List.of(Reported.warning(fleet, PLACE, what, remedy)) : List.of();
     }
 
     /** Asks about the cluster as it runs now: later in the plan, hosts are stopped and the API's objects are unknown. */
@@ -275,11 +273,14 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                 && changes(since, "images\\.repository|network")
                 && drops(since, "images\\.(login|mirror|archives)|system\\.proxy");
         boolean grows = !cluster.etcd().isStacked() && changes(edits, "etcd\\.extraArgs\\.quota-backend-bytes");
-        // Patches give a new master the definition's issuers. The other masters have to accept them, and with one of them also in the restored kubeadm-config, its API server may not start.
+        // Patches give a new master the definition's issuers. The other masters have to accept them, and with one of
+        // them also in the restored kubeadm-config, its API server may not start.
         boolean reissues = joins
                 && AccountIssuers.of(cluster).size() > 1
                 && (edits.stream().anyMatch(edit -> edit.subject().matches(ISSUER))
-                        || restore.backup().filter(it -> SavedHistory.hasSettings(it.contents(), ISSUER, fleet)).isEmpty());
+                        || restore.backup()
+                                .filter(it -> SavedHistory.hasSettings(it.contents(), ISSUER, fleet))
+                                .isEmpty());
         return masters.isEmpty() || moves || reissues || grows || pulls || ((settings || units) && (encrypts || lacks));
     }
 

@@ -37,7 +37,8 @@ class HistoryFileTest {
                 "",
                 List.of(),
                 Map.of(),
-                Map.of(), null);
+                Map.of(),
+                null);
     }
 
     @Test
