@@ -30,7 +30,12 @@ public final class StaticPods {
     /** The containers of all manifests; none unless the kubelet runs. */
     public List<Launch> launches(SimulatedHost host) {
         var all = defined(host);
-        return all.isEmpty() || HostParts.of(host).units.active("kubelet.service", Daemon.State.ACTIVE)
+        var units = HostParts.of(host).units;
+        return all.isEmpty()
+                        || (units.started().stream()
+                                        .anyMatch(it -> it.name().equals("kubelet.service")
+                                                && Processes.name(it).equals("kubelet"))
+                                && units.active("kubelet.service", Daemon.State.ACTIVE))
                 ? all
                 : List.of();
     }
