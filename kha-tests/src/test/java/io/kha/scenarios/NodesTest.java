@@ -173,7 +173,11 @@ class NodesTest {
         cluster.hosts()
                 .forEach(host ->
                         patch("/api/v1/nodes/" + host, "{metadata: {annotations: {io.kha/ready-before: null}}}"));
-        Converged.check(kha, newer);
+        var left = kha.verify(newer).findings();
+        assertEquals(1, left.size(), left::toString);
+        has(left, "definition/applied", "has not finished");
+        var rest = Converged.to(kha, newer);
+        assertTrue(rest.isEmpty(), rest::diff);
     }
 
     @Test
