@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.ErrorCode;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -166,7 +167,9 @@ class ExistingEtcdTest {
     @Test
     void newCredentialsAreTriedBeforeAnApiserverGetsThem() {
         says(failure(with(e -> OutsideEtcd.withClient(e, OutsideEtcd.authority()))), "bad certificate");
-        assertEquals(List.of(), kha.verify(CLUSTER).findings());
+        assertEquals(
+                List.of("definition/applied " + ErrorCode.UNFINISHED_WORK),
+                kha.verify(CLUSTER).findings().stream().map(it -> it.check() + " " + it.code()).toList());
         Converged.to(kha, CLUSTER);
         assertFalse(host(0).file(ETCD.keyFile() + ".kha-new").exists());
         var renewed = with(e -> OutsideEtcd.withClient(e, OutsideEtcd.CA));

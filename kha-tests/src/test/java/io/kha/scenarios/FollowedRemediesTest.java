@@ -76,8 +76,13 @@ class FollowedRemediesTest {
     private static final Map<String, String> OWN_ADDRESS =
             Map.of("set", "etcd.extraArgs.listen-metrics-urls", "remove", "etcd.extraArgs.listen-peer-urls");
 
-    /** The row for the eviction thresholds, whose path is computed. {@link ProtectiveValuesTest} follows the paths of the flag. */
-    private static final Map<String, String> COMPUTED = Map.of("it.getKey(", "kubeadm.kubelet.evictionHard");
+    private static final String FLAGS = "kubeadm.extraArgs.apiserver.";
+    private static final String KEYS = FLAGS + "service-account-key-file";
+    private static final String SIGNER = FLAGS + "service-account-signing-key-file";
+    private static final String PKI = "/etc/kubernetes/pki/";
+
+    /** The rows for paths that are computed. {@link ProtectiveValuesTest} follows the paths of the eviction thresholds' flag. */
+    private static final Map<String, String> COMPUTED = Map.of("it.getKey(", "kubeadm.kubelet.evictionHard", "ARGS + flag", FLAGS + "api-audiences", "ARGS + KEYS", KEYS, "ARGS + SIGNER", SIGNER, "ARGS + CLIENTS", FLAGS + "client-ca-file");
 
     private static final Probe PLAN = of(CrossingCommand.APPLY);
     private static final Probe ROTATE = of(CrossingCommand.rotate(Rotation.TRUST_BOTH));
@@ -151,6 +156,11 @@ class FollowedRemediesTest {
             built("set kubernetes", PLAN, "").defining("kubernetes", "1.33.4"),
             built("set mastersRunPods", FollowedRemediesTest::verified, WORKER).after(site -> site.fleet.ask("PATCH", "/api/v1/nodes/m1", "application/merge-patch+json", "{spec: {taints: null}}")),
             built("set system.containerd.root", PLAN, "").defining("system.containerd.root", "/srv/containerd"),
+            built("set " + FLAGS + "api-audiences", PLAN, "").defining(FLAGS + "api-audiences", "api"),
+            built("set " + KEYS, PLAN, "").defining(KEYS, PKI + "front-proxy-ca.crt"),
+            built("set " + SIGNER, PLAN, "").defining(KEYS, "[" + PKI + "sa.pub, " + PKI + "front-proxy-ca.key]").defining(SIGNER, PKI + "front-proxy-ca.key"),
+            built("remove " + FLAGS + "client-ca-file", PLAN, "").defining(FLAGS + "client-ca-file", PKI + "front-proxy-ca.crt"),
+            built("set kubeadm.stopAccepting", PLAN, "").defining(FLAGS + "service-account-issuer", "'https://id.example.org'").defining("kubeadm.stopAccepting", "['https://kubernetes.default.svc.cluster.local']"),
             built("set etcd.stacked", PLAN, "").defining("etcd", "{}"),
             built("set etcd = {}", PLAN, VIP).defining("etcd", "{stacked: true}"),
             built("set etcd.peerPort = 2380", PLAN, VIP).defining("etcd.peerPort", "2390"),
