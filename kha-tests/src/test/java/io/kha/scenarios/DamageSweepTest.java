@@ -8,6 +8,7 @@ import io.kha.Health;
 import io.kha.fixtures.Fleets;
 import io.kha.fixtures.Sample;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.StartFiles;
 import io.kha.internal.simulation.host.StaticPods;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -67,6 +69,23 @@ class DamageSweepTest {
         System.out.println(layout + ": " + harmful + " harmful damages were tried, of " + all.size() + " in all");
         assertEquals(List.of(), wrong);
         assertTrue(harmful > 0, "the simulation noticed no damage");
+    }
+
+    @Test
+    void anApplyMendsALostEnvironmentFileOfEtcdAndALostPolicyController() {
+        var cluster = cluster(Layout.EXTERNAL);
+        var fleet = Built.fleet(cluster);
+        var works = WhatWorks.afterRestart(fleet);
+        fleet.host(cluster.masters().getLast().name()).delete(EtcdUnit.ENVIRONMENT);
+        fleet.ask("DELETE", "/apis/apps/v1/namespaces/kube-system/daemonsets/kha-network-policies", "", "");
+        try (var kha = Built.kha(fleet)) {
+            var errors = kha.verify(cluster).findings().toString();
+            assertTrue(
+                    errors.contains("etcd.env is missing") && errors.contains("no NetworkPolicy controller"), errors);
+            kha.apply(kha.plan(cluster)).orThrow();
+        }
+        assertEquals(works, WhatWorks.afterRestart(fleet));
+        assertTrue(isHealthy(fleet, cluster));
     }
 
     /** The external etcd's members run as units. */

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.ErrorCode;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -15,6 +14,7 @@ import io.kha.Cni;
 import io.kha.Definition;
 import io.kha.Drill;
 import io.kha.Endpoint;
+import io.kha.ErrorCode;
 import io.kha.Etcd;
 import io.kha.ExistingEtcd;
 import io.kha.Host;
@@ -169,7 +169,9 @@ class ExistingEtcdTest {
         says(failure(with(e -> OutsideEtcd.withClient(e, OutsideEtcd.authority()))), "bad certificate");
         assertEquals(
                 List.of("definition/applied " + ErrorCode.UNFINISHED_WORK),
-                kha.verify(CLUSTER).findings().stream().map(it -> it.check() + " " + it.code()).toList());
+                kha.verify(CLUSTER).findings().stream()
+                        .map(it -> it.check() + " " + it.code())
+                        .toList());
         Converged.to(kha, CLUSTER);
         assertFalse(host(0).file(ETCD.keyFile() + ".kha-new").exists());
         var renewed = with(e -> OutsideEtcd.withClient(e, OutsideEtcd.CA));

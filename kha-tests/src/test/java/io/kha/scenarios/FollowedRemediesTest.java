@@ -82,7 +82,17 @@ class FollowedRemediesTest {
     private static final String PKI = "/etc/kubernetes/pki/";
 
     /** The rows for paths that are computed. {@link ProtectiveValuesTest} follows the paths of the eviction thresholds' flag. */
-    private static final Map<String, String> COMPUTED = Map.of("it.getKey(", "kubeadm.kubelet.evictionHard", "ARGS + flag", FLAGS + "api-audiences", "ARGS + KEYS", KEYS, "ARGS + SIGNER", SIGNER, "ARGS + CLIENTS", FLAGS + "client-ca-file");
+    private static final Map<String, String> COMPUTED = Map.of(
+            "it.getKey(",
+            "kubeadm.kubelet.evictionHard",
+            "ARGS + flag",
+            FLAGS + "api-audiences",
+            "ARGS + KEYS",
+            KEYS,
+            "ARGS + SIGNER",
+            SIGNER,
+            "ARGS + CLIENTS",
+            FLAGS + "client-ca-file");
 
     private static final Probe PLAN = of(CrossingCommand.APPLY);
     private static final Probe ROTATE = of(CrossingCommand.rotate(Rotation.TRUST_BOTH));

@@ -96,7 +96,9 @@ final class WhatWorks {
             loaded.put(name + " " + flag, pem);
             pem.certificates().stream().limit(1).forEach(certificate -> {
                 var subject = certificate.getSubjectX500Principal().getName();
-                facts.add(name + " " + flag + " is " + subject);
+                if (!flag.equals("etcd-certfile")) { // etcd accepts any client that its CA has signed
+                    facts.add(name + " " + flag + " is " + subject);
+                }
                 if (subject.contains("CN=kubernetes-admin") && flag.endsWith("kubeconfig")) {
                     facts.add(name + " " + flag + " is CN=system:"
                             + Processes.name(launch)); // it may do all that this may

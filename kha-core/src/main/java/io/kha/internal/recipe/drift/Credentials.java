@@ -5,6 +5,7 @@ import io.kha.Secret;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Kubeconfig;
@@ -16,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds kubeconfigs that lead elsewhere, or trust another CA. No key leaves the host. */
+/** Finds kubeconfigs that lead elsewhere, trust another CA, or have the kubelet's credentials. No key leaves the host. */
 final class Credentials implements Comparison {
     static final Read.Command FIELDS = Read.passing(
             "bash",
@@ -43,13 +44,17 @@ final class Credentials implements Comparison {
         if (!NodeFile.areKnown(fleet.cluster()) || RotationNote.underWay(fleet).isPresent()) {
             return all;
         }
-        seen.get(FIELDS)
-                .out()
-                .lines()
-                .map(line -> line.split(": *", 3))
-                .forEach(words -> edit(words[1], words[2].replaceAll("[\"']", ""), seen, fleet)
-                        .ifPresent(
-                                what -> all.add(new Drift(words[0], Drift.Kind.EDITED, what, remedy(seen, words[0])))));
+        for (var line : seen.get(FIELDS).out().lines().toList()) {
+            var words = line.split(": *", 3);
+            var path = words[0];
+            var value = words[2].replaceAll("[\"']", "");
+            if (value.equals(NodeFile.CLIENT) && !path.equals(Roles.KUBELET.path())) {
+                all.add(new Drift(path, Drift.Kind.BROKEN, "has the kubelet's credentials", remedy(seen, path)));
+            } else {
+                edit(words[1], value, seen, fleet)
+                        .ifPresent(what -> all.add(new Drift(path, Drift.Kind.EDITED, what, remedy(seen, path))));
+            }
+        }
         return all;
     }
 

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /** Finds the components that run as units, and whose unit files would not start them again. */
 final class LostUnits implements Comparison {
     private static final String FOLDER = "/etc/systemd/system/";
+    private static final Read.File ENVIRONMENT = Read.text(EtcdUnit.ENVIRONMENT);
 
     /** The names of the binaries, by their units. */
     private static Map<String, String> units(Host host, Cluster cluster) {
@@ -37,7 +38,8 @@ final class LostUnits implements Comparison {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = units(scope.host(), scope.cluster()).keySet().stream()
-                .<Read<?>>flatMap(unit -> Stream.of(new Read.Unit(unit), Read.text(FOLDER + unit)))
+                .<Read<?>>flatMap(unit -> Stream.of(new Read.Unit(unit), Read.text(FOLDER + unit), ENVIRONMENT))
+                .distinct()
                 .toList();
         return isOfKubeadm(scope.host(), scope.cluster())
                 ? Lists.concat(reads, KeptPrograms.READS, List.of(KubeletCommand.UNIT, KubeletOverrides.PROCESS))
@@ -50,7 +52,21 @@ final class LostUnits implements Comparison {
 
     @Override
     public List<Drift> drift(Seen seen, Fleet fleet) {
-        return Lists.concat(ofOwnUnits(seen, fleet), ofKubelet(seen, fleet.cluster()));
+        return Lists.concat(ofOwnUnits(seen, fleet), ofEtcd(seen, fleet.cluster()), ofKubelet(seen, fleet.cluster()));
+    }
+
+    /** etcd needs nothing from its environment file once it has data, but systemd does not start it without the file. */
+    private static List<Drift> ofEtcd(Seen seen, Cluster cluster) {
+        return units(seen.host(), cluster).containsKey(EtcdUnit.NAME)
+                        && seen.unit(EtcdUnit.NAME).isActive()
+                        && seen.text(EtcdUnit.PATH).contains("EnvironmentFile=" + EtcdUnit.ENVIRONMENT)
+                        && !seen.get(ENVIRONMENT).isFile()
+                ? List.of(new Drift(
+                        EtcdUnit.ENVIRONMENT,
+                        Drift.Kind.LOST,
+                        "is missing, so etcd would not start again",
+                        LostFiles.APPLY))
+                : List.of();
     }
 
     /** kubeadm's kubelet may be a package's or another installer's, so systemd is asked for its files. Its flags are in a drop-in. */

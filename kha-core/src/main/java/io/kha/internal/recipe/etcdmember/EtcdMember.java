@@ -191,6 +191,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         var betweenStarts = unit.active().equals("activating") && unit.digest().isEmpty() && !unit.needsReload();
         return (betweenStarts || unit.digest().equals(digest(seen)))
                 && unit.enabled().equals("enabled")
+                && seen.get(Read.text(EtcdUnit.ENVIRONMENT)).isFile()
                 && hasWantedUnit(seen);
     }
 

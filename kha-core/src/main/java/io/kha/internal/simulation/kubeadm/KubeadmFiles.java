@@ -62,17 +62,23 @@ public record KubeadmFiles(SimulatedHost host) {
         return lines.toString();
     }
 
-    /** What kha's {@code kubeconfig-fields} prints. A simulated kubelet always has its certificate in a file. */
+    /** What kha's {@code kubeconfig-fields} prints. A simulated kubelet always has its certificate in a file, and so does a copy of its kubeconfig. */
     public String kubeconfigFields(String expression) {
         var pattern = Pattern.compile(expression);
+        var kubelets = host.text(Kubelet.KUBECONFIG);
+        var file = "\n client-certificate: " + Kubelet.CERTIFICATE;
         return Stream.of("admin", "controller-manager", "scheduler", "kubelet")
                 .map(name -> "/etc/kubernetes/" + name + ".conf")
-                .flatMap(path -> host.text(path)
+                .flatMap(path -> (host.text(path)
+                                + (path.equals(Kubelet.KUBECONFIG)
+                                                || (!kubelets.isBlank()
+                                                        && host.text(path).equals(kubelets))
+                                        ? file
+                                        : ""))
                         .lines()
                         .flatMap(line -> pattern.matcher(line).results())
                         .map(found -> path + ":" + found.group() + "\n"))
-                .collect(Collectors.joining(
-                        "", "", Kubelet.KUBECONFIG + ": client-certificate: " + Kubelet.CERTIFICATE + "\n"));
+                .collect(Collectors.joining());
     }
 
     /** kubeadm uses the kubeconfigs and certificates that it finds. */

@@ -4,6 +4,7 @@ import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.internal.model.PolicyController;
+import io.kha.internal.model.SafeDefault;
 import io.kha.internal.nodes.NetworkAgents;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.recipe.workloads.Workloads;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 final class PoliciesHold extends ApiCheck {
     static final String POLICIES = "/apis/networking.k8s.io/v1/networkpolicies";
     static final String DAEMON_SETS = "/apis/apps/v1/daemonsets";
+    static final String ACCOUNT = "/api/v1/namespaces/kube-system/serviceaccounts/" + PoliciesEnforced.NAME;
     private static final Pattern ENFORCING =
             Pattern.compile("calico|canal|cilium|kube-router|antrea|weave-n|network-polic|kube-ovn|ovnkube");
 
@@ -39,7 +41,7 @@ final class PoliciesHold extends ApiCheck {
     @Override
     List<String> paths(Cluster cluster) {
         return PolicyController.isSupported(cluster)
-                ? List.of(POLICIES, PoliciesEnforced.DAEMON_SET, PoliciesEnforced.PODS, NodesReady.NODES)
+                ? List.of(POLICIES, PoliciesEnforced.DAEMON_SET, ACCOUNT, PoliciesEnforced.PODS, NodesReady.NODES)
                 : List.of(POLICIES);
     }
 
@@ -55,11 +57,18 @@ final class PoliciesHold extends ApiCheck {
                     NodesAsDefined.withPods(api, fleet),
                     "kubectl -n kube-system describe pod -l app=" + PoliciesEnforced.NAME,
                     findings);
-        } else if (cluster.network().enforcePolicies().orElse(false)) {
+        } else if (cluster.network().enforcePolicies().orElseGet(() -> wasInstalled(api, cluster))) {
             findings.error("", "the cluster has no NetworkPolicy controller", Remedy.APPLY.as("apply the cluster"));
         } else if (!policies(api).isEmpty()) {
             others(api, cluster, findings);
         }
+    }
+
+    /** A cluster may have been built without the default's image, so only the controller's ServiceAccount tells that one is lost. */
+    private static boolean wasInstalled(Seen api, Cluster cluster) {
+        return PolicyController.isSupported(cluster)
+                && SafeDefault.NETWORK_POLICIES.isOn(cluster)
+                && Doc.object(api, ACCOUNT).isPresent();
     }
 
     private static void others(Seen api, Cluster cluster, Findings findings) {

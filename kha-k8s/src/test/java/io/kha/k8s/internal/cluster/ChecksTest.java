@@ -591,6 +591,7 @@ class ChecksTest {
                 .there(LEASES + "kube-scheduler", ApiDocs.lease("kube-scheduler", "m2_4b1e", NOW))
                 .there(KubeProxyEndpoint.CONFIG_MAP, KubeProxy.configMap(SERVER))
                 .there(PoliciesHold.POLICIES, ApiDocs.list())
+                .absent(PoliciesHold.ACCOUNT)
                 .absent(PoliciesEnforced.DAEMON_SET)
                 .there(FlannelHealthy.DAEMON_SET, ApiDocs.daemonSet("", 2, 2))
                 .there(
