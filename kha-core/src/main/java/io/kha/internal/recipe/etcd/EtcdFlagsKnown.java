@@ -156,7 +156,7 @@ public final class EtcdFlagsKnown extends NamedStep {
             case "experimental-watch-progress-notify-interval" -> minor >= (stacked ? 6 : 7);
             case "experimental-initial-corrupt-check" ->
                 minor >= (stacked && !flags.containsKey("feature-gates") ? 6 : 7);
-            default -> minor >= 7 && flag.startsWith("experimental-");
+            default -> (minor >= 6 && flag.matches("proxy(-.*)?")) || (minor >= 7 && flag.startsWith("experimental-"));
         };
     }
 
