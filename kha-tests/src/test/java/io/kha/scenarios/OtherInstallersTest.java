@@ -156,6 +156,8 @@ class OtherInstallersTest {
                     made,
                     "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy",
                     "{spec: {template: {metadata: {annotations: null}}}}");
+            var flannel = "/apis/apps/v1/namespaces/kube-flannel/daemonsets/kube-flannel-ds";
+            patch(made, flannel, made.ask("GET", flannel, "", "").body().replace("\"10.0.0.1\"", "\"127.0.0.1\""));
             return made;
         });
         kha = Built.kha(fleet);

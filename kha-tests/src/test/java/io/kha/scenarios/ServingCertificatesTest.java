@@ -285,6 +285,7 @@ class ServingCertificatesTest {
     @Test
     void aClusterFromBinariesHasThemAlready() {
         var cluster = given(Layout.BINARIES.cluster(folder));
-        Converged.check(kha, signed(cluster, true));
+        var plan = Converged.to(kha, signed(cluster, true));
+        assertTrue(plan.isEmpty(), plan::diff);
     }
 }

@@ -86,9 +86,19 @@ class SnapshotTimerTest extends WithSnapshots {
         fleet.boot(host(0));
         become(kha.plan(cluster));
 
-        host(0).fillDisk();
-        fleet.advance(Duration.ofDays(2));
+        withFullDisk(Duration.ofDays(2));
         says("there is no scheduled snapshot", finding(Diagnostic.Severity.ERROR));
+    }
+
+    /** Fills the first member's disk for a time. Until there is room again, the timer's failure is a symptom of the disk. */
+    private void withFullDisk(Duration time) {
+        host(0).fillDisk();
+        fleet.advance(time);
+        assertEquals(List.of(), findings());
+        var cause = kha.verify(cluster).findings().getFirst();
+        says("only 0 MiB are free on /", cause.what());
+        says("etcd/snapshots (" + hosts.getFirst().name() + ": ", cause.details());
+        host(0).freeDisk();
     }
 
     private Diagnostic finding(Diagnostic.Severity severity) {
@@ -107,11 +117,9 @@ class SnapshotTimerTest extends WithSnapshots {
     void aDefaultTimerThatKeepsFailingOrIsStopped_isAnError_whichItsRemedyEnds() {
         build("units");
         fleet.advance(Duration.ofHours(12));
-        host(0).fillDisk();
-        fleet.advance(Duration.ofHours(12));
+        withFullDisk(Duration.ofHours(12));
         says("has 0 MiB free", finding(Diagnostic.Severity.WARNING));
-        fleet.advance(Duration.ofDays(1));
-        host(0).freeDisk();
+        withFullDisk(Duration.ofDays(1));
         followRemedy(finding(Diagnostic.Severity.ERROR));
 
         host(0).stop("kha-snapshot.timer");
@@ -254,14 +262,12 @@ class SnapshotTimerTest extends WithSnapshots {
         says("is not running", findings());
         apply(plan);
         var first = taken();
-        host(0).fillDisk();
-        fleet.advance(HOUR);
+        withFullDisk(HOUR);
         says("60 min old, and the timer's last run has failed: /var/lib/kha/backups/timer has 0 MiB free", findings());
         assertEquals(Diagnostic.Severity.WARNING, findings().getFirst().severity());
-        fleet.advance(HOUR.multipliedBy(2));
+        withFullDisk(HOUR.multipliedBy(2));
         assertEquals(Diagnostic.Severity.ERROR, findings().getFirst().severity());
         assertEquals(first, taken());
-        host(0).freeDisk();
         host(0).start("kha-snapshot.service");
         assertEquals(List.of(), findings());
 
