@@ -157,7 +157,11 @@ class OtherInstallersTest {
                     "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy",
                     "{spec: {template: {metadata: {annotations: null}}}}");
             var flannel = "/apis/apps/v1/namespaces/kube-flannel/daemonsets/kube-flannel-ds";
-            patch(made, flannel, made.ask("GET", flannel, "", "").body().replace("\"10.0.0.1\"", "\"127.0.0.1\""));
+            var byService = made.ask("GET", flannel, "", "")
+                    .body()
+                    .replace("\"10.0.0.1\"", "\"10.96.0.1\"")
+                    .replace("\"6443\"", "\"443\"");
+            patch(made, flannel, byService);
             return made;
         });
         kha = Built.kha(fleet);
