@@ -81,8 +81,8 @@ class RoundTripsTest {
                 plan with nothing to do: API 28, m1 1, m2 1, m3 1, w1 1
                 the same and its apply: API 28, m1 1, m2 1, m3 1, w1 1
                 the first plan applied again: API 21, m1 2, m2 2, m3 2, w1 2
-                verify: API 35, m1 1, m2 1, m3 1, w1 1
-                status: API 38, m1 1, m2 1, m3 1, w1 1
+                verify: API 38, m1 1, m2 1, m3 1, w1 1
+                status: API 41, m1 1, m2 1, m3 1, w1 1
                 apply of one changed file: API 21, m1 4, m2 4, m3 4, w1 3
                 """, said.toString());
     }

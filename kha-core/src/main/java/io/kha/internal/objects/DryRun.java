@@ -20,12 +20,15 @@ import java.util.regex.Pattern;
  * @param target the object's path with a query
  */
 public record DryRun(String target, String contentType, String body) {
+    /** How long the API may take. */
+    public static final int SECONDS = 20;
+
     private static final Pattern IMMUTABLE = Pattern.compile(
             "is immutable|Forbidden: updates to|may not change once set|cannot change roleRef|may not be changed");
 
     /** The request has a time limit, because a webhook that hangs would make the whole API seem unreachable. */
     public Read.Api read() {
-        return new Read.Api(target + "&timeout=20s&dryRun=All", new Read.Patch(contentType, body));
+        return new Read.Api(target + "&timeout=" + SECONDS + "s&dryRun=All", new Read.Patch(contentType, body));
     }
 
     public ApiAnswer answer(Seen api) {

@@ -46,6 +46,7 @@ public final class DriftCheck extends NamedCheck implements ClassifyingCheck {
                 ? List.of(
                         new LostFiles(),
                         new LostUnits(),
+                        new LostBinaries(),
                         new RuntimeConfig(),
                         new Credentials(),
                         new RunningFlags(),

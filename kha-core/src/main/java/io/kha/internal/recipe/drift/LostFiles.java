@@ -144,7 +144,7 @@ final class LostFiles implements Comparison {
                 .filter(_ -> listed(seen, "whole").contains(manifest))
                 .map(copy -> new Drift(
                         copy,
-                        Drift.Kind.NOT_IN_FORCE,
+                        Drift.Kind.BROKEN,
                         "also defines the static pod " + pod + ", so the kubelet may ignore " + manifest,
                         Remedies.of(
                                 "run ",

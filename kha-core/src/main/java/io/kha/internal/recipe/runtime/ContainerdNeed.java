@@ -77,7 +77,7 @@ public final class ContainerdNeed {
     }
 
     /** Whether the host has its containerd from kha, or is to get it. */
-    static boolean isFromKha(Seen seen, Cluster cluster) {
+    public static boolean isFromKha(Seen seen, Cluster cluster) {
         return applies(cluster)
                 && (cluster.masters().contains(seen.host()) || cluster.workers().contains(seen.host()))
                 && (wasSent(seen)

@@ -62,7 +62,8 @@ public final class Webhooks {
                     .flatMap(found -> Lists.stream(found.path("items")))
                     .toList()) {
                 Lists.stream(configuration.path("webhooks"))
-                        .filter(Webhooks::guardsPods)
+                        .filter(hook ->
+                                guardsPods(hook) && hook.path("clientConfig").has("service"))
                         .forEach(hook -> trouble(hook, fleet, drained)
                                 .ifPresent(trouble -> warnings.add(Reported.warning(
                                                 fleet,
@@ -83,10 +84,9 @@ public final class Webhooks {
         return warnings;
     }
 
-    /** Whether no pod is created while a webhook in the cluster does not answer. */
-    private static boolean guardsPods(JsonNode hook) {
+    /** Whether no pod is created while the webhook does not answer. */
+    public static boolean guardsPods(JsonNode hook) {
         return !asText(hook.path("failurePolicy")).equals("Ignore")
-                && hook.path("clientConfig").has("service")
                 && Lists.stream(hook.path("rules"))
                         .anyMatch(rule -> has(rule.path("operations"), "CREATE", "*")
                                 && has(rule.path("apiGroups"), "", "*")

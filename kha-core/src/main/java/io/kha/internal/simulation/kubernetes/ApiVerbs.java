@@ -184,6 +184,12 @@ public record ApiVerbs(ApiObjects objects, String version) {
         if (!inNamespace(path)) {
             return absent(namespace(path));
         }
+        if (old == null && path.resource().equals("pods")) {
+            var refusal = new Admission(objects).refusal(path.namespace(), patch);
+            if (refusal.isPresent()) {
+                return status(500, "InternalError", refusal.get());
+            }
+        }
         var next = old == null ? Json.object() : old.deepCopy();
         switch (contentType.replaceFirst(";.*", "")) {
             case "application/merge-patch+json" -> Merges.merge(next, patch);

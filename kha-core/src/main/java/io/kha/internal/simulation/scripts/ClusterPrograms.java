@@ -1,10 +1,12 @@
 package io.kha.internal.simulation.scripts;
 
 import io.kha.internal.nodes.HostPortRules;
+import io.kha.internal.nodes.NodeBinaries;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.recipe.diagnosis.Probe;
 import io.kha.internal.recipe.diagnosis.SudoRecording;
 import io.kha.internal.recipe.endpoint.VipTaken;
+import io.kha.internal.render.BridgeCni;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdDaemon;
 import io.kha.internal.simulation.etcd.EtcdReleases;
@@ -116,6 +118,7 @@ public final class ClusterPrograms {
                         HostParts.of(host).runs.state("helm").status() == RunState.Status.RUNNING ? 1 : 0, "", "");
             case RunningPods.NAME -> Program.ok(HostParts.of(host).pods.running(host));
             case HostPortRules.NAME, SudoRecording.NAME -> Program.ok(""); // neither NAT nor sudo is simulated
+            case NodeBinaries.NAME -> Program.ok(plugins(host));
             case "host-routes" -> HostNetwork.routes(host, argv.get(4));
             case "by-proxy" ->
                 host.file(argv.get(4)).isFile()
@@ -131,6 +134,17 @@ public final class ClusterPrograms {
             case "etcd-ask" -> EtcdReleases.ask(host, argv.subList(4, argv.size()));
             default -> etcdHealth(fleet, host, argv, input);
         };
+    }
+
+    /** Simulated packages and DaemonSets bring no CNI plugins, so only a host that was sent portmap is judged, by kha's own network. */
+    private static String plugins(SimulatedHost host) {
+        if (!host.file("/opt/cni/bin/portmap").isFile()) {
+            return "";
+        }
+        var told = new StringBuilder();
+        host.below("/opt/cni/bin")
+                .forEach(path -> told.append(path.replaceFirst(".*/", "has ")).append('\n'));
+        return told + "network " + host.text(BridgeCni.PATH).replace("\n", "");
     }
 
     private static List<String> afterVariables(List<String> argv) {

@@ -142,6 +142,7 @@ public final class ApiRecipe implements StatusParts {
                 new DnsLookup(),
                 new AddonsAccepted(),
                 new AggregatedApis(),
+                new WebhooksAnswer(),
                 new ManifestsServe(manifests));
         return today.stream().map(OlderApi::of).toList();
     }

@@ -2,6 +2,8 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Binaries;
 import io.kha.Cluster;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.releases.SystemAddon;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Fleet;
 import io.kha.k8s.internal.json.Pods;
@@ -39,8 +41,10 @@ final class DnsLookup extends ApiCheck {
     /** Who asked, the answer's code and how many addresses it has; nothing after the first if there was no answer. */
     private static final Pattern ANSWER = Pattern.compile("(host|pod)(?: .. .. .. .(.) .. .. .. (..))?");
 
+    private static final String SERVICE = SystemAddon.DNS.path("Service");
+
     DnsLookup() {
-        super("dns/lookup", Addons::hasDns, Pods.PATH);
+        super("dns/lookup", Addons::hasDns, Pods.PATH, SERVICE);
     }
 
     /** The first name server that the kubelets give to pods. Other installers have their own, such as a cache on each node. */
@@ -86,6 +90,16 @@ final class DnsLookup extends ApiCheck {
         if (!Pods.of(api).labelled("k8s-app", "kube-dns").anyReady()) {
             return; // dns/pods tells of that
         }
+        if (Doc.object(api, SERVICE)
+                .filter(it -> leadsNowhere(it, api, cluster))
+                .isPresent()) {
+            var select = "kubectl -n kube-system set selector service kube-dns k8s-app=kube-dns";
+            findings.error(
+                    "",
+                    "the Service kube-system/kube-dns has no endpoints, because its selector fits no ready pod: pods cannot resolve names",
+                    Remedies.of("run ", Remedies.command(List.of(), select)));
+            return;
+        }
         for (var node : fleet.answering(NodesReady.nodes(cluster))) {
             var answer = fleet.seen(node).get(read(cluster));
             if (answer.exit() != CommandAnswer.NO_PROGRAM) {
@@ -95,6 +109,16 @@ final class DnsLookup extends ApiCheck {
                                 .ifPresent(what -> findings.error(node.name(), what, remedies(cluster))));
             }
         }
+    }
+
+    /** A Service with another address is not in use, and one without a selector gets its endpoints from somebody else. */
+    private static boolean leadsNowhere(Doc service, Seen api, Cluster cluster) {
+        var selector = service.at("spec", "selector").texts().entrySet();
+        return service.text("spec", "clusterIP").equals(cluster.clusterDns())
+                && Pods.of(api).all().stream()
+                        .filter(Pods::ready)
+                        .noneMatch(pod ->
+                                pod.at("metadata", "labels").texts().entrySet().containsAll(selector));
     }
 
     /** What is wrong with an answer. */

@@ -80,6 +80,33 @@ class ChecksTest {
     }
 
     @Test
+    void aWebhookFailsOnlyIfTheApiCannotCallIt() {
+        var denied = "admission webhook 'pods.example.org' denied the request";
+        assertEquals(List.of(), webhook(400, denied, true));
+        assertEquals(List.of(), webhook(403, "exceeded quota", true));
+        assertEquals(List.of(), webhook(500, "failed calling webhook \\\"other\\\": EOF", true));
+        assertEquals(List.of("EOF"), webhook(500, "failed calling webhook \\\"pods.example.org\\\": EOF", true));
+        assertEquals(List.of("its Service policy/engine is missing"), webhook(400, "does not support dry run", false));
+        assertEquals(List.of("it or another webhook did not answer within 20 seconds"), webhook(504, "Timeout", true));
+    }
+
+    /** Why the webhook is reported, if the API gives this answer to the dry run. */
+    private static List<String> webhook(int status, String message, boolean hasService) {
+        var configuration =
+                Yamls.read("{metadata: {name: policy}, webhooks: [{name: pods.example.org, timeoutSeconds: 30,"
+                        + " clientConfig: {service: {namespace: policy, name: engine}},"
+                        + " rules: [{apiGroups: [''], operations: [CREATE], resources: [pods]}]}]}");
+        var given = healthy()
+                .there(WebhooksAnswer.path("MutatingWebhookConfiguration"), ApiDocs.list(configuration.toString()))
+                .there("/api/v1/namespaces", ApiDocs.list("{\"metadata\":{\"name\":\"default\"}}"))
+                .answered("/api/v1/namespaces/policy/services/engine", hasService ? 200 : 404, "{}")
+                .answered(WebhooksAnswer.dryRun("default").read(), status, "{\"message\":\"" + message + "\"}");
+        return found(new WebhooksAnswer(), given).stream()
+                .map(it -> it.replaceFirst("ERROR .* MutatingWebhookConfiguration policy: (.*): repair .*", "$1"))
+                .toList();
+    }
+
+    @Test
     void theEndpointDoesNotAnswer() {
         var given = healthy().answered(SERVER + "/readyz", 0, "192.168.60.80 port 8443: Connection refused");
         assertEquals(
@@ -582,6 +609,9 @@ class ChecksTest {
                 .there(AddressUser.PATHS.get(1), ApiDocs.list())
                 .there(AddressUser.PATHS.get(2), ApiDocs.list())
                 .there(AggregatedApis.PATH, ApiDocs.list())
+                .there("/api/v1/namespaces/kube-system/services/kube-dns", "{}")
+                .there(WebhooksAnswer.path("MutatingWebhookConfiguration"), ApiDocs.list())
+                .there(WebhooksAnswer.path("ValidatingWebhookConfiguration"), ApiDocs.list())
                 .there(DnsChanges.CONFIG, "{}")
                 .there(Warnings.path(Pods.PATH), ApiDocs.list())
                 .there(NODE_LEASES, ApiDocs.list(ApiDocs.lease("m1", "m1", NOW)))

@@ -47,7 +47,11 @@ final class Given implements Fleet, Seen {
     }
 
     Given answered(String path, int status, String body) {
-        answers.put(new Read.Api(path), new ApiAnswer(status, body));
+        return answered(new Read.Api(path), status, body);
+    }
+
+    Given answered(Read.Api read, int status, String body) {
+        answers.put(read, new ApiAnswer(status, body));
         return this;
     }
 
@@ -190,7 +194,7 @@ final class Given implements Fleet, Seen {
                 throw new IllegalStateException(e);
             }
         }
-        if (asked == null && read instanceof Read.Api api && api.dryRun() != null) {
+        if (asked == null && read instanceof Read.Api api && api.dryRun() != null && !answers.containsKey(read)) {
             return (A) new ApiAnswer(200, "{}");
         }
         if (!answers.containsKey(read)) {
