@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.drift;
 
-import io.kha.internal.nodes.NodeBinaries;
 import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.runtime.ContainerdNeed;
+import io.kha.internal.recipe.runtime.NodeBinaries;
 import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;

@@ -1,11 +1,11 @@
 package io.kha.internal.simulation.scripts;
 
 import io.kha.internal.nodes.HostPortRules;
-import io.kha.internal.nodes.NodeBinaries;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.recipe.diagnosis.Probe;
 import io.kha.internal.recipe.diagnosis.SudoRecording;
 import io.kha.internal.recipe.endpoint.VipTaken;
+import io.kha.internal.recipe.runtime.NodeBinaries;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdDaemon;

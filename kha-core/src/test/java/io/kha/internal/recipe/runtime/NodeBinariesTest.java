@@ -1,4 +1,4 @@
-package io.kha.internal.nodes;
+package io.kha.internal.recipe.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package io.kha.internal.nodes;
+package io.kha.internal.recipe.runtime;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
