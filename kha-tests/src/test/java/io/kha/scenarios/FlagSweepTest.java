@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kha.KhaException;
 import io.kha.fixtures.Sample;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.util.Lists;
@@ -15,7 +14,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -106,18 +105,22 @@ class FlagSweepTest {
                 .filter(it -> chosen.matcher(it.toString()).find())
                 .toList();
         int stride = Sample.stride(chosen.pattern().isEmpty() ? all.size() / 20 : 1);
-        var random = new Random(Sample.firstSeed(1, Long.MAX_VALUE));
+        long seed = Sample.firstSeed(1, Long.MAX_VALUE);
         var ways = new TreeMap<String, Integer>();
         var wrong = new ArrayList<String>();
         for (int i = Sample.offset(stride); i < all.size(); i += stride) {
             var setting = all.get(i);
             var hosts = setting.program.matches("kubelet|fields") ? List.of("m2", "m3", "w1") : List.of("m2", "m3");
-            var host = hosts.get(random.nextInt(hosts.size()));
+            // The host depends only on the seed and the setting, so that a finding can be repeated alone.
+            var host = hosts.get(new SplittableRandom(seed + setting.toString().hashCode()).nextInt(hosts.size()));
             try {
                 ways.merge(followed(setting, host).toString(), 1, Integer::sum);
-            } catch (AssertionError | KhaException e) {
+            } catch (AssertionError | RuntimeException e) {
                 wrong.add(setting + " on " + host);
-                System.out.println(wrong.getLast() + ": " + e.getMessage());
+                System.out.println(wrong.getLast() + ": " + e);
+            }
+            if ((i + 1) % 50 == 0) {
+                System.out.println("at setting " + (i + 1) + " of " + all.size());
             }
         }
         System.out.println("settings by the actions taken: " + ways);
