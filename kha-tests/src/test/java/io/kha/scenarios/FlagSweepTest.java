@@ -114,7 +114,11 @@ class FlagSweepTest {
             // The host depends only on the seed and the setting, so that a finding can be repeated alone.
             var host = hosts.get(new SplittableRandom(seed + setting.toString().hashCode()).nextInt(hosts.size()));
             try {
-                ways.merge(followed(setting, host).toString(), 1, Integer::sum);
+                var taken = followed(setting, host);
+                ways.merge(taken.toString(), 1, Integer::sum);
+                if (taken.isEmpty()) {
+                    System.out.println("no finding for " + setting + " on " + host);
+                }
             } catch (AssertionError | RuntimeException e) {
                 wrong.add(setting + " on " + host);
                 System.out.println(wrong.getLast() + ": " + e);
@@ -158,7 +162,7 @@ class FlagSweepTest {
                 assertEquals(List.of(), operator.indispensable(), "the API needs these masters");
                 // The simulated components do not all use what they are told, so the files are judged too.
                 Stream.of("m1", "m2", "m3", "w1")
-                        .filter(other -> !other.equals(name) && !setting.name.matches("(oidc|service-account).*"))
+                        .filter(other -> !other.equals(name))
                         .map(other -> operator.fleet.host(other).text(edit.path()))
                         .forEach(text -> assertFalse(
                                 text.contains("leader-elect=false")

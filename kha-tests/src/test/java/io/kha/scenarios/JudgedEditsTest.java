@@ -48,6 +48,10 @@ class JudgedEditsTest {
             kube-scheduler | master=https://10.0.0.12:6443 | use only the API server on m2
             kube-apiserver | secure-port=7443 | has another --secure-port
             kube-apiserver | external-hostname=10.0.0.12 | has the address of m2
+            kube-apiserver | oidc-issuer-url=https://10.0.0.12:5556 | has this host's own address
+            etcd | auth-token=simple | its value looks secret
+            etcd | peer-cert-allowed-cn=m2 | which of the credentials in use are accepted
+            etcd | quota-backend-bytes=7 | would accept no writes
             etcd | enable-v2=true | does not start with it
             etcd | force-new-cluster=true | drops all other members
             """)

@@ -76,7 +76,8 @@ public record Judgement(Kind kind, String why) {
                 + "|(controllerManager|scheduler) authenticationSkipLookup" + ON + "|etcd (peer)?autoTls" + ON
                 + "|etcd (experimental)?peerSkipClientSanVerification" + ON,
                 "it turns off a check of credentials"),
-        new Rule(Kind.NEEDS_PREPARATION, "apiserver (apiAudiences|serviceAccount(Signing)?KeyFile|clientCaFile)=.*",
+        new Rule(Kind.NEEDS_PREPARATION, "apiserver (apiAudiences|serviceAccount(Signing)?KeyFile|clientCaFile)=.*"
+                + "|etcd (client|peer)CertAllowed(Cn|Hostname)=.*",
                 "it decides which of the credentials in use are accepted"),
         new Rule(Kind.NEEDS_PREPARATION, "apiserver disableAdmissionPlugins=.*",
                 "it turns off checks of requests that the other API servers make"),
@@ -141,8 +142,14 @@ public record Judgement(Kind kind, String why) {
 
     /** The host at whose address a setting has a component listen, or which it advertises. A client's setting may well name a host. */
     public static Optional<Host> listener(String name, String value, List<Host> hosts) {
-        var parts = LISTENS.matcher(name).matches() ? List.of(BETWEEN.split(value, -1)) : List.<String>of();
-        return hosts.stream().filter(host -> parts.contains(host.address())).findFirst();
+        return hosts.stream()
+                .filter(host -> LISTENS.matcher(name).matches() && hasAddress(value, host))
+                .findFirst();
+    }
+
+    /** Whether a value has a host's address: alone, in a list or in a URL. */
+    public static boolean hasAddress(String value, Host host) {
+        return List.of(BETWEEN.split(value, -1)).contains(host.address());
     }
 
     /** Whether kha may put a setting that it found on hosts into a definition. If all hosts have it, some risks are taken already. */

@@ -10,6 +10,7 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.SecretRule;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -68,6 +69,11 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
         JsonNode kept = keptBy.orElseThrow().deepCopy();
         ((ObjectNode) kept.findParent(key())).put(key(), value);
         return new Edit(path, name, removed, Optional.of(kept));
+    }
+
+    /** Whether the setting lacks a value that looks secret. */
+    boolean isMasked() {
+        return keptBy.orElseThrow().toString().contains(SecretRule.MASK);
     }
 
     boolean isOfKubelet() {

@@ -22,7 +22,6 @@ import io.kha.internal.step.Finding;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Scope;
 import io.kha.internal.util.Lists;
-import io.kha.internal.util.SecretRule;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -124,10 +123,11 @@ public final class EditsImport extends NamedCheck implements ClassifyingCheck {
 
     /** Masters are meant to be alike, but one kubelet's edit may be for its hardware. */
     private boolean suits(Edit edit, Map<Edit, List<String>> owners, List<Seen> alike, Fleet fleet) {
-        var shared = owners.getOrDefault(edit, List.of()).size() == alike.size();
-        if (Keeping.objection(edit, owners.getOrDefault(edit, List.of()), shared, fleet)
-                        .isPresent()
-                || edit.keptBy().orElseThrow().toString().contains(SecretRule.MASK)) {
+        var hosts = owners.getOrDefault(edit, List.of());
+        var shared = hosts.size() == alike.size();
+        if (Keeping.objection(edit, hosts, shared, fleet).isPresent()
+                || edit.isMasked()
+                || (!shared && Keeping.doubt(edit, hosts, fleet.cluster()).isPresent())) {
             return false;
         }
         if (!managed) {

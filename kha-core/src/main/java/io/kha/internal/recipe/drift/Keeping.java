@@ -13,6 +13,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.EtcdFlagsKnown;
+import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.host.FlagFiles;
 import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.state.Roles;
@@ -45,7 +46,7 @@ final class Keeping {
     private final List<String> owners;
 
     /**
-     * @param obstacle why the edit cannot go to all hosts as it is; empty if it can
+     * @param obstacle why the edit should not go to all hosts as it is; empty if it may
      * @param way keeps the edit, or its effect; may be empty
      */
     private record Advice(String obstacle, Remedies way) {}
@@ -100,10 +101,24 @@ final class Keeping {
             why = "this directory of a running kubelet must not change";
         } else if (edit.keptBy().get().has(Judgement.ETCD) && EtcdFlagsKnown.refuses(edit.key(), cluster)) {
             why = "the etcd of Kubernetes " + cluster.kubernetes() + " does not start with it";
+        } else if (!allHaveIt
+                && edit.key().equals(FullEtcd.QUOTA)
+                && FullEtcd.hasOutgrown(edit.value(), fleet.advisory())) {
+            why = "etcd's database is larger than this quota, so it would accept no writes";
         } else if (!allHaveIt && failsOnAll(owners, edit, fleet)) {
             why = "the component does not run on " + Lists.few(owners) + ", and might not start elsewhere either";
         }
         return Optional.of(why).filter(it -> !it.isEmpty()).map(Keeping::because);
+    }
+
+    /** Why only a person can tell whether an edit of some hosts suits the others. */
+    static Optional<String> doubt(Edit edit, List<String> owners, Cluster cluster) {
+        if (edit.isMasked()) {
+            return Optional.of("its value looks secret, so kha has not checked it for the other hosts");
+        }
+        return owners.size() == 1 && Judgement.hasAddress(edit.value(), cluster.host(owners.getFirst()))
+                ? Optional.of("its value has this host's own address, which may not suit the other hosts")
+                : Optional.empty();
     }
 
     private static boolean failsOnAll(List<String> owners, Edit edit, Fleet fleet) {
@@ -144,8 +159,9 @@ final class Keeping {
         if (trouble.isPresent()) {
             return new Advice(because(trouble.get()), Remedies.NONE);
         }
+        var doubt = doubt(edit, owners, fleet.cluster()).filter(_ -> !allHave(edit));
         var lead = defined().or(this::rivals).map(why -> why + "; to give all hosts this value instead, ");
-        return new Advice("", merge(lead.orElse("to keep it, "), settings(kept)));
+        return new Advice(doubt.orElse(""), merge(lead.orElse("to keep it, "), settings(kept)));
     }
 
     private boolean allHave(Edit one) {
@@ -157,7 +173,7 @@ final class Keeping {
 
     /** What the checks have against the definition with these edits. A warning counts unless all hosts run that way. */
     private Optional<String> trouble(List<Edit> kept) {
-        if (Edit.line(settings(kept)).contains(SecretRule.MASK)) {
+        if (kept.stream().anyMatch(Edit::isMasked)) {
             return Optional.empty(); // only the user has the value
         }
         return trouble(kept, allHave(edit), () -> fleet.cluster().with(EditsImport.adding(kept, fleet.cluster())));

@@ -139,16 +139,24 @@ public final class FullEtcd {
 
     /** Refuses to restart a member that takes writes with a quota under which it would take none, as an outdated definition would. */
     public static Optional<Decision> quotaRefusal(Seen seen, Fleet fleet) {
-        var status = status(seen.host(), fleet);
-        var quota = definedQuota(fleet.cluster());
+        return outgrown(status(seen.host(), fleet), definedQuota(fleet.cluster()))
+                .map(what -> Decision.refused(
+                        seen.host().name(), what, "keep the larger " + QUOTA + " in etcd's extraArgs"));
+    }
+
+    /** Whether a member that takes writes would take none with this value of the quota's flag. */
+    public static boolean hasOutgrown(String flag, Fleet fleet) {
+        return fleet.answering(fleet.cluster().etcdMembers()).stream()
+                .flatMap(host -> Known.asked(() -> status(host, fleet)).stream())
+                .anyMatch(status -> outgrown(status, bytes(flag)).isPresent());
+    }
+
+    private static Optional<String> outgrown(EtcdStatus status, long quota) {
         return status.size() < quota || !status.full().isEmpty()
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
-                        seen.host().name(),
-                        "etcd's database has " + (status.size() >> 20)
-                                + " MiB, so it would accept no writes with the definition's quota of " + (quota >> 20)
-                                + " MiB",
-                        "keep the larger " + QUOTA + " in etcd's extraArgs"));
+                : Optional.of("etcd's database has " + (status.size() >> 20)
+                        + " MiB, so it would accept no writes with the definition's quota of " + (quota >> 20)
+                        + " MiB");
     }
 
     public static boolean isQuota(String flag) {
