@@ -27,6 +27,7 @@ import io.kubernetes.client.openapi.apis.VersionApi;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.util.PatchUtils;
+import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -134,7 +135,11 @@ class SimulatedClientTest {
     private static Object call(Object api, String method, Object... texts) throws ReflectiveOperationException {
         var types = Collections.nCopies(texts.length, String.class).toArray(Class<?>[]::new);
         var request = api.getClass().getMethod(method, types).invoke(api, texts);
-        return request.getClass().getMethod("execute").invoke(request);
+        try {
+            return request.getClass().getMethod("execute").invoke(request);
+        } catch (InvocationTargetException e) {
+            throw new AssertionError(method + List.of(texts) + ": " + e.getCause(), e.getCause());
+        }
     }
 
     @Test

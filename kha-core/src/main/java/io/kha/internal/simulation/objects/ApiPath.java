@@ -48,7 +48,8 @@ public record ApiPath(
     }
 
     private static String at(List<String> parts, int i) {
-        return i < parts.size() ? parts.get(i) : "";
+        // Clients escape the colon in a name such as system:coredns. Only in a query is a plus a space.
+        return i < parts.size() ? URLDecoder.decode(parts.get(i).replace("+", "%2B"), StandardCharsets.UTF_8) : "";
     }
 
     private static Map<String, String> query(String text) {
