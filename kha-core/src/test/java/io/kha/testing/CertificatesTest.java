@@ -146,7 +146,7 @@ class CertificatesTest {
         masters.forEach(host ->
                 write(host, trusted, old.certificate() + lab.fleet.host(host).text(trusted)));
         var ofCa = findings();
-        assertEquals(masters, ofCa.stream().map(Diagnostic::host).toList());
+        assertEquals(List.of(masters), ofCa.stream().map(Diagnostic::hosts).toList());
         ofCa.forEach(it -> assertTrue(it.remedy().contains("kha.planRotation"), it::toString));
 
         age("ip-10-0-0-2", PKI + "etcd/server.crt", YEAR, DAY);

@@ -1,5 +1,6 @@
 package io.kha.internal.pki;
 
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -29,9 +30,14 @@ public final class Lifetimes {
      */
     public static Lifetime first(String pem) {
         return Certificates.read(pem).stream()
-                .map(c -> new Lifetime(
-                        c.getNotBefore().toInstant(), c.getNotAfter().toInstant()))
+                .map(Lifetimes::of)
                 .min(Comparator.comparing(Lifetime::end))
                 .orElseThrow();
+    }
+
+    public static Lifetime of(X509Certificate certificate) {
+        return new Lifetime(
+                certificate.getNotBefore().toInstant(),
+                certificate.getNotAfter().toInstant());
     }
 }

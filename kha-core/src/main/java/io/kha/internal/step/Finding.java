@@ -49,6 +49,8 @@ public record Finding(
         UNBUILT,
         /** A certificate has expired that an apply replaces. */
         EXPIRED,
+        /** A kind of {@link #EXPIRED} that no renewal mends: a CA has expired. */
+        EXPIRED_CA,
         /** A node lacks a file that an apply writes again. */
         LOST_FILE,
         /** No member of etcd is known to take part in a quorum. */
@@ -108,6 +110,7 @@ public record Finding(
 
     public boolean is(Kind other) {
         return kind == other
+                || (other == Kind.EXPIRED && kind == Kind.EXPIRED_CA)
                 || (other == Kind.DIFFERS
                         && List.of(Kind.OTHER_ENDPOINT, Kind.OLD_DEFINITION, Kind.UNAPPLIED)
                                 .contains(kind));

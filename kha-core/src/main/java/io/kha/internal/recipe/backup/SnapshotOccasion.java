@@ -5,6 +5,7 @@ import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
+import io.kha.internal.recipe.pki.CaExpiry;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
@@ -183,13 +184,14 @@ public interface SnapshotOccasion {
 
         @Override
         public Decision withoutQuorum(Fleet fleet) {
-            return Reported.refused(
-                    fleet,
-                    "etcd",
-                    "kha keeps a snapshot before a rotation, but no etcd member is healthy",
-                    Remedy.APPLY
-                            .as("apply the definition first, and ")
-                            .and(Remedy.RETRY.as("rotate when verify finds etcd healthy")));
+            return CaExpiry.refusal(fleet)
+                    .orElseGet(() -> Reported.refused(
+                            fleet,
+                            "etcd",
+                            "kha keeps a snapshot before a rotation, but no etcd member is healthy",
+                            Remedy.APPLY
+                                    .as("apply the definition first, and ")
+                                    .and(Remedy.RETRY.as("rotate when verify finds etcd healthy"))));
         }
     }
 

@@ -10,6 +10,7 @@ import io.kha.internal.pki.Lifetimes.Lifetime;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.binaries.UnitCertificates;
 import io.kha.internal.recipe.kubeadm.KubeadmRun;
+import io.kha.internal.recipe.pki.CaExpiry;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.Roles;
@@ -27,11 +28,13 @@ import io.kha.internal.step.Scope;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Read;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks that no certificate of masters, etcd members and kubelets has expired or will expire soon. */
 public final class CertificatesCheck extends NamedCheck implements ClassifyingCheck {
@@ -112,13 +115,17 @@ public final class CertificatesCheck extends NamedCheck implements ClassifyingCh
     @Override
     public List<Finding> classified(Fleet fleet) {
         var findings = new ArrayList<Finding>();
+        var ending = CaExpiry.of(fleet, life -> endsSoon(life, fleet));
+        var following = new ArrayList<Finding>();
         for (var host : fleet.answering(fleet.cluster().hosts())) {
             stale(host, fleet).ifPresent(findings::add);
             var found = new ArrayList<Finding>();
             for (var path : paths(host, fleet.cluster())) {
                 var pem = fleet.seen(host).get(new Read.Certificates(path));
                 if (!pem.isEmpty()) {
-                    find(host, path, pem, fleet).ifPresent(found::add);
+                    boolean follows = ending.filter(it -> it.hasPassed() || it.limits(pem))
+                            .isPresent();
+                    find(host, path, pem, fleet).ifPresent(follows ? following::add : found::add);
                 }
             }
             Lists.grouped(
@@ -128,7 +135,29 @@ public final class CertificatesCheck extends NamedCheck implements ClassifyingCh
                     .values()
                     .forEach(alike -> findings.addAll(merged(alike)));
         }
+        ending.ifPresent(it -> findings.addFirst(ofAuthorities(it, following, fleet)));
         return findings;
+    }
+
+    /** One finding for the CAs, which takes in those of the certificates that only a longer-lasting CA can help. */
+    private static Finding ofAuthorities(CaExpiry cas, List<Finding> following, Fleet fleet) {
+        var what = cas.what().as(severity(cas.end(), fleet), "").withCheck(ID);
+        var hosts =
+                following.stream().map(it -> it.diagnostic().host()).distinct().toList();
+        var finding = new Finding(
+                        cas.remedy().to(what, fleet.cluster().wording()), cas.hasPassed() ? Kind.EXPIRED_CA : Kind.NONE)
+                .on(hosts)
+                .explaining(following.size(), "");
+        return cas.hasPassed() ? finding.root(Rank.CERTIFICATE) : finding;
+    }
+
+    private static Severity severity(Instant end, Fleet fleet) {
+        return end.isAfter(fleet.now().plus(URGENT)) ? Severity.WARNING : Severity.ERROR;
+    }
+
+    /** Whether a certificate has expired, or is close enough to it for a warning. */
+    public static boolean endsSoon(Lifetime life, Fleet fleet) {
+        return !life.end().isAfter(fleet.now().plus(soon(life)));
     }
 
     /** One finding for a host's certificates with the same remedy. {@link ExpiredCertificates} merges its own across hosts. */
@@ -162,15 +191,15 @@ public final class CertificatesCheck extends NamedCheck implements ClassifyingCh
                             "check the file on the host"),
                     Kind.SYMPTOM));
         }
-        var ended = !life.end().isAfter(fleet.now());
-        if (!ended && life.end().isAfter(fleet.now().plus(soon(life)))) {
+        if (!endsSoon(life, fleet)) {
             return Optional.empty();
         }
+        var ended = !life.end().isAfter(fleet.now());
         var renewed = ended && isRenewedByApply(path, fleet.cluster());
         return Optional.of(new Finding(
                 Reported.finding(
                         fleet,
-                        life.end().isAfter(fleet.now().plus(URGENT)) ? Severity.WARNING : Severity.ERROR,
+                        severity(life.end(), fleet),
                         id(),
                         host.name(),
                         "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
@@ -178,7 +207,7 @@ public final class CertificatesCheck extends NamedCheck implements ClassifyingCh
                                 ? renewal(fleet.cluster())
                                         .and(
                                                 ". kha renews expired certificates over SSH, and needs no running API for that")
-                                : remedy(host, path, fleet.cluster())
+                                : remedy(host, path, fleet)
                                         .and(
                                                 isEtcds(path)
                                                                 && !fleet.cluster().etcdMembers().stream()
@@ -218,16 +247,18 @@ public final class CertificatesCheck extends NamedCheck implements ClassifyingCh
         return path.startsWith(PkiFiles.ETCD_FOLDER + "/") || path.equals(ETCD_CLIENT);
     }
 
-    private static Remedies remedy(Host host, String path, Cluster cluster) {
+    private static Remedies remedy(Host host, String path, Fleet fleet) {
+        var cluster = fleet.cluster();
         if (isExisting(path, cluster)) {
             return Remedies.of(
                     "get new credentials from etcd's owner, give them to ", Remedy.EXISTING_ETCD, ", and ", APPLY);
         }
         if (AUTHORITIES.contains(path)) {
-            return Remedies.of(
-                    "replace this CA before it expires, with the three stages of ",
-                    Remedy.ROTATE,
-                    ". Every certificate that the CA signed becomes invalid when the CA expires");
+            return CaExpiry.rotation(
+                    Stream.of(CaFiles.values())
+                            .filter(ca -> ca.certificate().equals(path))
+                            .toList(),
+                    fleet);
         }
         if (OutsideAuthority.outside(cluster)) {
             return Remedies.manual(OutsideAuthority.REMEDY).and(". Then ", APPLY);

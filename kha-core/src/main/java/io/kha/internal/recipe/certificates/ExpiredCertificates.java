@@ -29,7 +29,8 @@ public final class ExpiredCertificates {
                 .filter(finding -> finding.is(Kind.EXPIRED))
                 .map(Finding::listed)
                 .toList();
-        this.hosts = expired.stream().map(Diagnostic::host).distinct().toList();
+        this.hosts =
+                expired.stream().flatMap(it -> it.hosts().stream()).distinct().toList();
         this.central = Where.mastersAndEtcd(cluster).stream().map(Host::name).anyMatch(hosts::contains);
         this.cluster = cluster;
         this.dependent = dependent;
@@ -43,24 +44,25 @@ public final class ExpiredCertificates {
         if (expired.isEmpty()) {
             return findings;
         }
+        var first =
+                findings.stream().filter(it -> it.is(Kind.EXPIRED)).findFirst().orElseThrow();
+        boolean ofCa = first.is(Kind.EXPIRED_CA);
+        var cure = ofCa ? Remedies.of(first.diagnostic()) : CertificatesCheck.renewal(cluster);
         var others = findings.stream()
                 .filter(finding -> !finding.is(Kind.EXPIRED))
                 .map(finding -> mayCause(finding)
                         ? finding.map(own -> Remedies.of(
                                         "the cause may be the expired certificates: ",
-                                        CertificatesCheck.renewal(cluster),
+                                        cure,
                                         Remedy.RETRY.as(" first, then verify again"))
                                 .to(own, cluster.wording()))
                         : finding);
+        if (ofCa) {
+            return Stream.concat(Stream.of(first), others).toList();
+        }
         var what = expired.size() == 1 ? expired.getFirst().what() : expired.size() + " certificates have expired";
-        var first =
-                findings.stream().filter(it -> it.is(Kind.EXPIRED)).findFirst().orElseThrow();
         var root = new Finding(Remedies.of(first.listed()).to(merged(), cluster.wording()), Kind.EXPIRED)
-                .root(
-                        Rank.CERTIFICATE,
-                        hosts,
-                        Diagnostic.error(
-                                "", what, CertificatesCheck.renewal(cluster).text(cluster.wording())));
+                .root(Rank.CERTIFICATE, hosts, Diagnostic.error("", what, cure.text(cluster.wording())));
         return Stream.concat(Stream.of(root), others).toList();
     }
 

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.node.NodeFilesWhole;
+import io.kha.internal.recipe.pki.CaExpiry;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.recipe.state.MountedKubeconfigs;
@@ -96,6 +97,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         reads.addAll(Lists.with(CERTIFICATES, SUPER_ADMIN, MountedKubeconfigs.ADOPTED, Neighbours.READ));
         reads.addAll(Providers.reads(scope.cluster()));
         StackedEtcd.certificates(scope.cluster()).forEach(reads::add);
+        reads.addAll(CaExpiry.reads(scope.cluster()));
         reads.add(UNFINISHED.read());
         reads.addAll(Pending.MANIFESTS);
         if (!unrepaired.equals(Unrepaired.NONE)) {
@@ -176,9 +178,13 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         // KubeadmExpired renews an expired admin.conf, without a restart.
         var admin =
                 Settled.get(master, KubeadmExpired.ADMIN).flatMap(Expiry::of).filter(fleet.now()::isBefore);
+        // A certificate that lasts as long as its CA would be due again after each renewal.
+        var ending = CaExpiry.of(fleet, life -> life.end().isBefore(due));
         return Stream.concat(certificates(cluster), Stream.of(SUPER_ADMIN).filter(_ -> keepsSuperAdmin(master, fleet)))
                 .filter(file -> admin.isPresent() || !file.equals(KubeadmExpired.ADMIN))
-                .flatMap(file -> Expiry.of(master.get(file)).stream())
+                .map(master::get)
+                .filter(pem -> ending.filter(it -> it.limits(pem)).isEmpty())
+                .flatMap(pem -> Expiry.of(pem).stream())
                 .min(Comparator.naturalOrder())
                 .filter(due::isAfter);
     }

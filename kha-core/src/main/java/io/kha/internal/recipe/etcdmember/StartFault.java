@@ -8,6 +8,7 @@ import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.pki.CaExpiry;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.recipe.state.Repairs;
@@ -187,7 +188,9 @@ public record StartFault(Rank rank, Diagnostic cause, Remedies byHand, Cure cure
     /** Unlike an apply, a renewal works whatever else the definition has pending. */
     static Remedies renewal(Fleet fleet) {
         var away = Repairs.away(fleet.cluster().hosts(), fleet);
-        return away.isEmpty() ? Remedy.RENEW.run() : Remedy.RENEW_WITHOUT.run(away);
+        return CaExpiry.expired(fleet)
+                .map(CaExpiry::remedy)
+                .orElse(away.isEmpty() ? Remedy.RENEW.run() : Remedy.RENEW_WITHOUT.run(away));
     }
 
     private static Optional<StartFault> ofCertificate(Seen seen, Fleet fleet) {

@@ -39,7 +39,7 @@ public final class AuthoritiesPlaced extends NamedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>();
+        var reads = new ArrayList<>(CaExpiry.reads(scope.cluster()));
         for (var ca : CaFiles.of(scope.cluster())) {
             reads.add(Read.file(ca.certificate()));
             reads.add(Read.file(ca.key()));
@@ -50,6 +50,10 @@ public final class AuthoritiesPlaced extends NamedStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
+        var expired = CaExpiry.refusal(fleet);
+        if (expired.isPresent()) {
+            return expired.get();
+        }
         var ops = new ArrayList<Op>();
         for (var ca : CaFiles.of(fleet.cluster())) {
             var present = ca.present(fleet);

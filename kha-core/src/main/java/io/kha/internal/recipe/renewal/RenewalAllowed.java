@@ -1,9 +1,11 @@
 package io.kha.internal.recipe.renewal;
 
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.SettingsKept;
+import io.kha.internal.recipe.certificates.CertificatesCheck;
 import io.kha.internal.recipe.drift.ConfigsRewritten;
 import io.kha.internal.recipe.etcd.StackedEtcdKept;
 import io.kha.internal.recipe.host.DiskSpace;
@@ -12,6 +14,7 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.pki.AuthoritiesPlaced;
+import io.kha.internal.recipe.pki.CaExpiry;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.rotation.StaleMasters;
@@ -22,16 +25,18 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
 
-/** Refuses a renewal on hosts of another cluster, without the CAs, or with a clock by which the certificates would not be valid yet. */
+/** Refuses a renewal on hosts of another cluster, without valid CAs, or with a clock by which the certificates would not be valid yet. */
 final class RenewalAllowed extends NamedStep implements Reviewer {
     RenewalAllowed() {
         super(StepId.RENEW_ALLOWED, "the certificates can be renewed");
@@ -63,7 +68,9 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
                     "kha does not renew the certificates of kubeadm " + cluster.kubernetes(),
                     "verify the cluster: the findings say how to renew each by hand");
         }
-        var stale = ControlPlane.notBuilt(fleet).or(() -> StaleMasters.refusal(fleet));
+        var stale = ControlPlane.notBuilt(fleet)
+                .or(() -> StaleMasters.refusal(fleet))
+                .or(() -> CaExpiry.refusal(fleet));
         if (stale.isPresent()) {
             return stale.get();
         }
@@ -92,13 +99,23 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
         return node instanceof Decision.Refused || !Roles.isMaster(seen) ? node : StackedEtcdKept.kind(seen, fleet);
     }
 
-    /** A rotation has the same rules as in an apply. */
+    /** A rotation has the same rules as in an apply. A CA that is due is work that the renewal has to leave. */
     @Override
     public Review review() {
         return new Review(
                 Topic.ROTATION,
                 plan -> Known.orEmpty(() -> StaleMasters.refusal(plan.fleet())).isPresent()
                         ? List.of()
-                        : RotationNote.review(plan));
+                        : Lists.concat(dueAuthorities(plan), RotationNote.review(plan)));
+    }
+
+    private static List<Diagnostic> dueAuthorities(Draft plan) {
+        var fleet = plan.fleet();
+        var due = fleet.now().plus(fleet.cluster().pki().renewBefore());
+        return CaExpiry.of(fleet, life -> life.end().isBefore(due) || CertificatesCheck.endsSoon(life, fleet))
+                .filter(it -> !it.hasPassed())
+                .map(it -> Diagnostics.postponed(Reported.warning(fleet, "", it.what(), it.remedy())))
+                .stream()
+                .toList();
     }
 }

@@ -18,6 +18,7 @@ import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.drift.ConfigsRewritten;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.pki.CaExpiry;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.settings.ControlPlaneSet;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -69,6 +70,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         var reads = new ArrayList<>(Pending.versionReads());
         reads.add(Read.text(Notes.RESTORE_BEGUN));
         reads.add(Pending.UPGRADE.read());
+        reads.addAll(CaExpiry.reads(scope.cluster()));
         reads.add(DiskFault.read(scope.host(), scope.cluster())); // for the review of damaged hosts
         reads.addAll(scope.cluster().masters().contains(scope.host()) ? StaleMasters.READS : Ownership.READS);
         reads.addAll(List.of(Read.text(Names.INIT_DOCUMENT), Read.text(Names.JOIN_DOCUMENT)));
@@ -92,9 +94,9 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
             var why = foreign.get();
             return new Decision.Refused(why.withCode(ErrorCode.OTHER_CLUSTER));
         }
-        var notBuilt = ControlPlane.notBuilt(fleet);
-        if (notBuilt.isPresent()) {
-            return notBuilt.get();
+        var unfit = ControlPlane.notBuilt(fleet).or(() -> CaExpiry.refusal(fleet));
+        if (unfit.isPresent()) {
+            return unfit.get();
         }
         var stale = cluster.masters().contains(seen.host()) ? StaleMasters.refusal(fleet) : Optional.<Decision>empty();
         if (stale.isPresent()) {
