@@ -128,6 +128,7 @@ class CorrectedMistakesTest {
             kubeadm: {kubelet: {failSwapOn: no}}                         | kubeadm: {kubelet: {failSwapOn: false}}
             kubeadm: {kubelet: {kubeReserved: {cpu: 1}}}                 | kubeadm: {kubelet: {kubeReserved: {cpu: "1"}}}
             kubeadm: {timeout: 10 minutes}                               | kubeadm: {timeout: 10m}
+            kubeadm: {extraArgs: {scheduler: {bind-address: {address}}}} | kubeadm: {extraArgs: {scheduler: {bind-address: "{address}"}}}
             kubeadm: {extraArgs: {apiserver: [--v=2, --profiling=false]}} | kubeadm: {extraArgs: {apiserver: {v: 2, profiling: false}}}
             kubeadm: {extraArgs: {controllerManager: {--v: 2}}}          | kubeadm: {extraArgs: {controllerManager: {v: 2}}}
             kubeadm: {dnsDomain: k8s.example.org}                        | dnsDomain: k8s.example.org

@@ -79,6 +79,10 @@ class ClonedHostsTest extends WithSeededHosts {
         var errors = kha.plan(next).errors();
         says(errors, "the host is a clone of the node " + original, "planHostReset(cluster, \"m3\")");
         lacks(errors, "renamed", "change its address", "kubeadm reset");
+        var report = kha.verify(next);
+        says(report.rootCause().orElseThrow(), "the host is a clone of the node " + original);
+        says(report, "planHostReset(cluster, \"m3\")");
+        lacks(report, "has the certificate of", "delete the file");
 
         wipe(kha.planHostReset(next, "m3"), original);
         Converged.to(kha, next);

@@ -17,6 +17,7 @@ import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.kubernetes.Token;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -83,6 +84,80 @@ class IssuerChangeTest {
         assertTrue(errors.toString().contains(words), errors::toString);
     }
 
+    private void assertRefusedForTwoHours(Cluster next) {
+        assertRefused(next, "pods may hold tokens that need");
+        fleet.advance(Duration.ofHours(1));
+        assertRefused(next, " until 20");
+        fleet.advance(Duration.ofHours(1));
+    }
+
+    @Test
+    void anEntryThatMatchesNothingGetsAWarning() {
+        start(Layout.STACKED);
+        apply(with(FLAG, OWN));
+        var problems =
+                kha.plan(with(k -> k.stopAccepting(USUAL + "e"))).problems().toString();
+        assertTrue(problems.contains("has no effect. The API servers accept " + OWN + ", " + USUAL), problems);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEmptyIssuerAndTwoInOneValueAreRefused(boolean running) {
+        var site = running ? CrossingSite.running(Layout.STACKED) : CrossingSite.bare(Layout.STACKED);
+        cluster = site.definition;
+        kha = Built.kha(site.fleet);
+        assertRefused(with(FLAG, ""), "remove the flag");
+        assertRefused(with(FLAG, "https://a.org,https://b.org"), "write the list [https://a.org, https://b.org]");
+    }
+
+    @Test
+    void anIssuerThatWasSetByHandIsKeptByTheAdvisedSetting() {
+        start(Layout.STACKED);
+        var host = fleet.host("m2");
+        host.write(
+                MANIFEST,
+                host.text(MANIFEST)
+                        .replace("- --secure-port", "- --" + FLAG + "=" + OWN + "\n        - --secure-port"));
+        var findings = kha.verify(cluster).findings().toString();
+        assertTrue(findings.contains("{" + FLAG + ": \"" + OWN + "\"}"), findings);
+        assertFalse(kha.verify(with(FLAG, OWN)).findings().toString().contains("by hand"));
+        apply(with(FLAG, OWN));
+        assertIssuers(OWN, USUAL);
+    }
+
+    @Test
+    void aSavedSimulationKeepsTheTokensOfPods(@TempDir Path folder) {
+        cluster = CrossingSite.bare(Layout.STACKED).definition;
+        try (var kept = SimulatedFleet.keptIn(folder, cluster);
+                var first = Built.kha(kept)) {
+            first.apply(first.plan(cluster)).orThrow();
+            for (var master : cluster.masters()) {
+                var host = kept.host(master.name());
+                host.write(
+                        MANIFEST,
+                        host.text(MANIFEST)
+                                .replace("- --secure-port", "- --" + FLAG + "=" + OWN + "\n        - --secure-port"));
+            }
+            assertTrue(first.verify(cluster).findings().toString().contains("refuses the tokens"));
+        }
+        try (var kept = SimulatedFleet.keptIn(folder, cluster)) {
+            kha = Built.kha(kept);
+            assertTrue(kha.verify(cluster).findings().toString().contains("refuses the tokens"));
+        }
+    }
+
+    @Test
+    void theRemedyForAudiencesKeepsTheFormerIssuerAlsoIfThatSignsAgain() {
+        start(Layout.STACKED);
+        apply(with(FLAG, OWN));
+        var remedy = "set api-audiences to [foo, bar, " + OWN + ", " + USUAL + "]";
+        assertRefused(with("api-audiences", "foo,bar"), remedy);
+        cluster = with(k -> k.withoutExtraArgs(APISERVER, List.of(FLAG)));
+        assertRefused(with("api-audiences", "foo,bar"), remedy);
+        apply(with("api-audiences", "foo,bar," + OWN + "," + USUAL));
+        tokens.assertNoneWasRefused();
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "EXTERNAL", "BINARIES"})
     void aNewIssuerKeepsTheFormerOneUntilItIsDropped(Layout layout) {
@@ -100,13 +175,13 @@ class IssuerChangeTest {
         assertIssuers(USUAL, "https://id.example.org", OWN);
         tokens.assertNoneWasRefused();
 
-        // Pods still hold tokens of this issuer, so dropping it now cuts them off.
-        cluster = with(k -> k.stopAccepting(OWN));
-        kha.apply(kha.plan(cluster)).orThrow();
+        assertRefusedForTwoHours(with(k -> k.stopAccepting(OWN)));
+        apply(with(k -> k.stopAccepting(OWN)));
         assertIssuers(USUAL, "https://id.example.org");
         tokens.look();
         assertFalse(tokens.refusals.isEmpty());
-        assertTrue(kha.verify(cluster).findings().toString().contains("refuses the tokens"));
+        assertEquals(List.of(), kha.verify(cluster).findings());
+        assertFalse(kha.plan(cluster).problems().toString().contains("no effect"));
         assertTrue(kha.plan(with(k -> k.stopAccepting(new String[0]))).isUpToDate());
     }
 
@@ -239,6 +314,15 @@ class IssuerChangeTest {
         apply(with(k -> k.withoutExtraArgs(APISERVER, List.of("api-audiences")).stopAccepting("api")));
     }
 
+    @Test
+    void theOnlyAudienceOfOlderTokensStaysUntilTheyAreReplaced() {
+        start(Layout.STACKED);
+        apply(with("api-audiences", "api," + USUAL));
+        var alone = with(k -> k.extraArg(APISERVER, "api-audiences", "api").stopAccepting(USUAL));
+        assertRefusedForTwoHours(alone);
+        apply(alone);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "BINARIES"})
     void aSigningKeyIsAcceptedBeforeItSigns(Layout layout) {
@@ -255,7 +339,9 @@ class IssuerChangeTest {
         apply(cluster);
         apply(with(signer, path));
         assertRefused(with(keys, path), "the key in " + PKI + "sa.pub");
-        apply(with(k -> k.extraArg(APISERVER, keys, path).stopAccepting(PKI + "sa.pub")));
+        var alone = with(k -> k.extraArg(APISERVER, keys, path).stopAccepting(PKI + "sa.pub"));
+        assertRefusedForTwoHours(alone);
+        apply(alone);
     }
 
     @ParameterizedTest

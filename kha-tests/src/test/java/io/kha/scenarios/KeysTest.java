@@ -125,6 +125,7 @@ class KeysTest {
     private void repaired(SimulatedHost host, String path, String what) {
         var report = kha.verify(cluster);
         assertEquals(Health.State.DEGRADED, report.health().orElseThrow().state(), report::toString);
+        assertTrue(report.health().orElseThrow().reason().contains(host.name()), report::toString);
         assertFalse(report.toJson().contains("PRIVATE KEY"));
         var finding = report.findings().stream()
                 .filter(it -> it.host().equals(host.name())

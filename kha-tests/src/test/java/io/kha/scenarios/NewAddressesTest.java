@@ -81,6 +81,7 @@ class NewAddressesTest extends WithSeededHosts {
             kha.backup(next, backup, "m3");
         }
         says(kha.planRestore(next, backup).errors(), "cannot change its address");
+        lacks(kha.planReset(next).problems(), "keep running");
         kha.apply(confirmed(kha.planReset(next))).orThrow();
         kha.apply(confirmed(kha.planRestore(next, backup))).orThrow();
 

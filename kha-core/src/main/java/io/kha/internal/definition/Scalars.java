@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -164,6 +165,12 @@ final class Scalars {
         }
 
         private Remedies remedy(Value value, String example) {
+            // YAML reads the placeholder {address} as a mapping.
+            if (value instanceof Value.Fields it
+                    && it.fields().keySet().equals(Set.of("address"))
+                    && it.fields().values().stream().allMatch(Value::isEmpty)) {
+                return KeyEdits.setYaml(KeyEdits.HERE, "\"{address}\"").as("write \"{address}\" with the quotes");
+            }
             if (!(value instanceof Value.Scalar)) {
                 return Remedies.of("write " + form + ", without brackets, braces or a - in front");
             }

@@ -139,6 +139,7 @@ public final class RootCauses {
         return switch (root.rank()) {
             case OPERATION -> follows && rank != Rank.RUNTIME;
             case QUORUM -> false; // it has taken in its consequences, and what is left may be its cause
+            case CLONE -> there;
             case COMPONENT -> there && (other.is(Kind.NEEDS_QUORUM) || other.is(Kind.SYMPTOM));
             // A master that restarts also fails requests about other hosts. A cause that a host shows is more exact.
             case UNFINISHED ->

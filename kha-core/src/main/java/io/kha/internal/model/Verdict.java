@@ -10,6 +10,7 @@ import io.kha.HostStatus;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.util.Lists;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,20 +43,36 @@ public final class Verdict {
     /** Adds what checks have found. A fault counts before what could not be read, and that before a difference. */
     public static Health with(Health live, List<Finding> findings) {
         var state = live.state();
-        if (state != State.DOWN && findings.stream().anyMatch(Finding::isFault)) {
+        var reason = live.reason();
+        var fault = findings.stream().filter(Finding::isFault).min(Comparator.comparing(Finding::rank));
+        if (state != State.DOWN && fault.isPresent()) {
+            if (state == State.HEALTHY || state == State.DIFFERS) {
+                reason = reason(fault.get().summary(), findings);
+            }
             state = State.DEGRADED;
         } else if (state != State.DOWN
                 && state != State.DEGRADED
                 && findings.stream()
                         .anyMatch(it -> it.is(Kind.UNREAD) && it.diagnostic().isError())) {
+            reason = state == State.UNKNOWN ? reason : "kha could not make all checks";
             state = State.UNKNOWN;
         }
-        boolean unexplained = state == State.UNKNOWN && live.state() != State.UNKNOWN;
         return new Health(
                 state,
                 live.failuresTolerated(),
-                unexplained ? "kha could not make all checks" : live.reason(),
+                reason,
                 live.differs() || findings.stream().anyMatch(it -> it.is(Kind.DIFFERS)));
+    }
+
+    /** A fault's headline, with all hosts that have it. */
+    private static String reason(Diagnostic fault, List<Finding> findings) {
+        var hosts = findings.stream()
+                .map(Finding::summary)
+                .filter(it -> it.what().equals(fault.what()))
+                .flatMap(it -> it.hosts().stream())
+                .distinct()
+                .toList();
+        return fault.headline() + (hosts.isEmpty() ? "" : " (" + Lists.few(hosts) + ")");
     }
 
     /** Adds a finding for an etcd of two members, which degrades a cluster although nothing has failed. */

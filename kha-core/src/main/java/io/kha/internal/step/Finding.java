@@ -66,6 +66,8 @@ public record Finding(
         QUORUM,
         CERTIFICATE,
         SILENT,
+        /** The host has another host's files, so no remedy for one of them helps. */
+        CLONE,
         DISK,
         /** A file or a setting of the host keeps a component from starting. */
         SETTING,

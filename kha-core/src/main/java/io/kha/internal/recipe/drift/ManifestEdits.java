@@ -13,6 +13,7 @@ import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
+import io.kha.internal.render.AccountIssuers;
 import io.kha.internal.render.AdmissionPlugins;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.Extras;
@@ -231,6 +232,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
                                 || group().filter(group -> baseline.isMissed(name, group, fleet))
                                         .isPresent()
                                 || hasGivenPlugins(name, noted.orElse(Map.of()))
+                                || hasDefinedIssuers(name, source, noted.orElse(Map.of()))
                                 || isPatched(name, file.values().get(name)))
                 .stream()
                 // kubeadm copies these from the shell in which it runs.
@@ -259,6 +261,16 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
                                 Stream.ofNullable(defined.get(AdmissionPlugins.ENABLE)))
                         .anyMatch(given -> given.equals(has)
                                 || AdmissionPlugins.completed(given).equals(has));
+    }
+
+    /** kha appends the former issuers, so a manifest with the definition's own loses nothing. If only those are missing, that is drift. */
+    private boolean hasDefinedIssuers(String name, Baseline.Source source, Map<String, String> noted) {
+        var defined = fleet.cluster().kubeadm().extraArg(Kubeadm.Component.APISERVER, AccountIssuers.FLAG);
+        return name.equals("--" + AccountIssuers.FLAG)
+                && !defined.isEmpty()
+                && pod.values(AccountIssuers.FLAG).equals(defined)
+                && (source != Baseline.Source.ANY
+                        || !FlagValues.split(noted.getOrDefault(name, "")).containsAll(defined));
     }
 
     /** The flags that steps compare and set in the manifest itself. */

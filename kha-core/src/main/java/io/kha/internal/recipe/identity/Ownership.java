@@ -339,9 +339,22 @@ public final class Ownership {
                 : refusal(host, fleet));
     }
 
+    /** The addresses that a master knows and the definition lacks, without the former addresses of hosts that have moved. */
+    private Set<String> leftOut(Host master) {
+        var addresses = undefined(known(master));
+        var named = HostsFile.byName(fleet.seen(master).text(Names.ETC_HOSTS));
+        Where.withLeaving(cluster).stream()
+                .filter(host -> named.containsKey(host.name())
+                        && Known.orElse(
+                                () -> hasName(host, fleet) && isInUse(host) && !of(host).differsFrom(of(master)),
+                                false))
+                .forEach(host -> addresses.remove(named.get(host.name())));
+        return addresses;
+    }
+
     /** Warns of hosts that the cluster's masters know and the definition lacks: a reset leaves them running. */
     public Optional<Diagnostic> leftRunning() {
-        return Known.orEmpty(() -> masters().stream().findFirst().map(master -> undefined(known(master))))
+        return Known.orEmpty(() -> masters().stream().findFirst().map(this::leftOut))
                 .filter(unknown -> !unknown.isEmpty())
                 .map(unknown -> Reported.warning(
                         planned,

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.settings;
 import static io.kha.Kubeadm.Component.APISERVER;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Secret;
 import io.kha.Version;
 import io.kha.internal.adoption.StaticPod;
@@ -14,6 +15,7 @@ import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.render.AccountIssuers;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.HostFileReaders;
@@ -25,9 +27,11 @@ import io.kha.internal.step.Reported;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +51,7 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
     private static final String SIGNER = "service-account-signing-key-file";
     private static final String CLIENTS = "client-ca-file";
     private static final String CA = PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE;
+    private static final String STOP = "kubeadm.stopAccepting";
     private static final String ARGS = "kubeadm.extraArgs.apiserver.";
     private static final Map<String, String> USUAL =
             Map.of(KEYS, PkiFiles.TOKEN_PUBLIC_KEY, SIGNER, PkiFiles.TOKEN_KEY, CLIENTS, CA);
@@ -64,7 +69,79 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
                 .or(this::signer)
                 .or(() -> files(KEYS))
                 .or(this::clusterCa)
-                .or(() -> files(CLIENTS));
+                .or(() -> files(CLIENTS))
+                .or(this::tooEarly);
+    }
+
+    /** Refuses to stop accepting what pods have had no time to replace. */
+    private Optional<Decision> tooEarly() {
+        var issuers = dropped(AccountIssuers.FLAG);
+        var audiences = dropped(AUDIENCES);
+        var keys = dropped(KEYS);
+        var dropped = Lists.concat(issuers, audiences, keys).stream().distinct().toList();
+        if (dropped.isEmpty() || fleet.isApplying()) { // a running apply is in the history itself
+            return Optional.empty();
+        }
+        return TokenHistory.of(fleet)
+                .replaced(apply -> issuers.contains(
+                                given(AccountIssuers.FLAG, apply).getFirst())
+                        || (!audiences.isEmpty() && Collections.disjoint(given(AUDIENCES, apply), wanted(AUDIENCES)))
+                        || (!keys.isEmpty() && !given(SIGNER, apply).equals(wanted(SIGNER))))
+                .filter(fleet.now()::isBefore)
+                .map(time -> Reported.refused(
+                        fleet,
+                        STOP,
+                        "pods may hold tokens that need " + String.join(", ", dropped) + " until " + time,
+                        "Those pods would lose the API until their kubelets replace the tokens",
+                        Remedies.of(Retry.after("wait until then, and plan again"))
+                                .or(Remedies.manual("or revert this edit for now"))));
+    }
+
+    /** Warns of the entries of {@code stopAccepting} that end nothing, and never have. */
+    List<Diagnostic> idleEntries() {
+        var history = TokenHistory.of(fleet);
+        var flags = List.of(AccountIssuers.FLAG, AUDIENCES, KEYS, CLIENTS);
+        var idle = new ArrayList<>(stopped());
+        idle.removeIf(history::predates);
+        for (var flag : flags) {
+            Stream.concat(
+                            running(flag, seen).stream(),
+                            history.applies().stream().flatMap(it -> given(flag, it).stream()))
+                    .filter(value -> !wanted(flag).contains(value))
+                    .forEach(value -> idle.removeIf(value::equals));
+        }
+        var accepted = flags.stream()
+                .flatMap(flag -> running(flag, seen).stream())
+                .distinct()
+                .toList();
+        return idle.stream()
+                .map(entry -> Reported.warning(
+                        fleet,
+                        STOP,
+                        Diagnostics.of(Shown.quoted(entry)
+                                        + " matches no former issuer, audience or file, so it has no effect")
+                                .withDetail(". ", "The API servers accept " + String.join(", ", accepted)),
+                        Remedies.manual("correct the entry, or remove it")))
+                .toList();
+    }
+
+    /** The values in use that {@code stopAccepting} ends now. */
+    private List<String> dropped(String flag) {
+        return inUse(flag).stream()
+                .filter(value -> stopped().contains(value) && !wanted(flag).contains(value))
+                .toList();
+    }
+
+    /** A flag's values in an earlier definition. */
+    private List<String> given(String flag, TokenHistory.Apply apply) {
+        var values = apply.values(flag);
+        if (flag.equals(AUDIENCES)) {
+            return values.isEmpty() ? given(AccountIssuers.FLAG, apply) : items(values);
+        }
+        if (values.isEmpty()) {
+            return List.of(USUAL.getOrDefault(flag, String.join("", AccountIssuers.usual(fleet.cluster()))));
+        }
+        return values.stream().map(this::asDefined).toList();
     }
 
     private Optional<Decision> issuers() {
@@ -88,15 +165,15 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
                 return Optional.of(
                         Reported.refused(
                                 fleet,
-                                "kubeadm.stopAccepting",
+                                STOP,
                                 "the API servers still sign the tokens of pods as " + signing.get(),
                                 Remedies.set(
-                                                "kubeadm.stopAccepting",
+                                                STOP,
                                                 stopped().stream()
                                                         .filter(it -> !it.equals(signing.get()))
                                                         .toList())
                                         .as(
-                                                "take it out of stopAccepting, and put it back an hour after the new issuer is applied")));
+                                                "take it out of stopAccepting, and put it back two hours after the new issuer is applied")));
             }
         }
         return kept(flag, wanted, lost(flag, wanted), "the tokens of the issuer ");
@@ -108,7 +185,7 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
         if (given.isEmpty() && AccountIssuers.values(AUDIENCES, text(seen)).isEmpty()) {
             return Optional.empty(); // they are the issuers, before and after
         }
-        var wanted = given.isEmpty() ? AccountIssuers.of(fleet.cluster()) : given;
+        var wanted = wanted(AUDIENCES);
         var used = inUse(AUDIENCES);
         var shared = !Collections.disjoint(wanted, used) || isPatched(AUDIENCES, used);
         return kept(AUDIENCES, wanted, shared ? lost(AUDIENCES, wanted) : used, "tokens for the audience ");
@@ -203,7 +280,7 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
     }
 
     private Remedies stopping(List<String> lost) {
-        return Remedies.set("kubeadm.stopAccepting", Lists.concat(stopped(), lost))
+        return Remedies.set(STOP, Lists.concat(stopped(), lost))
                 .as("or, if no client depends on it any more, add " + String.join(", ", lost)
                         + " to kubeadm.stopAccepting");
     }
@@ -260,17 +337,24 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
     private List<String> written(String flag, Seen master) {
         var values = AccountIssuers.values(flag, text(master));
         if (values.isEmpty() && flag.equals(AUDIENCES)) {
-            // An issuer that is accepted ahead of signing is in no token without the former ones.
+            // An issuer that is accepted ahead of signing is in no token without the former ones, unless it has signed
+            // before.
             var issuers = AccountIssuers.in(text(master), fleet.cluster());
             var next = AccountIssuers.of(fleet.cluster()).stream().limit(1).toList();
             return issuers.stream()
-                    .filter(it -> it.equals(issuers.getFirst()) || !next.contains(it))
+                    .filter(it -> it.equals(issuers.getFirst()) || !next.contains(it) || hasSigned(it))
                     .toList();
         }
         if (values.isEmpty()) {
             return USUAL.containsKey(flag) ? List.of(usual(flag)) : AccountIssuers.in(text(master), fleet.cluster());
         }
         return flag.equals(AUDIENCES) ? items(values) : FlagValues.split(FlagValues.inEffect(flag, values));
+    }
+
+    private boolean hasSigned(String issuer) {
+        return TokenHistory.of(fleet).applies().stream()
+                .anyMatch(apply -> apply.entry().ended()
+                        && given(AccountIssuers.FLAG, apply).getFirst().equals(issuer));
     }
 
     private String asDefined(String value) {
@@ -294,6 +378,11 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
 
     private List<String> wanted(String flag) {
         var given = fleet.cluster().kubeadm().extraArg(APISERVER, flag);
+        if (!USUAL.containsKey(flag)) {
+            return flag.equals(AUDIENCES) && !items(given).isEmpty()
+                    ? items(given)
+                    : AccountIssuers.of(fleet.cluster());
+        }
         return given.isEmpty()
                 ? List.of(usual(flag))
                 : given.stream().map(this::asDefined).toList();

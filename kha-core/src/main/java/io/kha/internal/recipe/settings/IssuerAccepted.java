@@ -6,6 +6,7 @@ import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
@@ -25,6 +26,7 @@ import io.kha.internal.step.Fleet;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -36,12 +38,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Restarts each API server so that it accepts a new service account issuer, before a later step lets the first one sign with it. A
  * token may reach any API server. The step also refuses the changes that {@link CredentialsInUse} finds.
  */
-public final class IssuerAccepted extends NamedStep implements MaintenanceStep, Disruptive {
+public final class IssuerAccepted extends NamedStep implements MaintenanceStep, Disruptive, Reviewer {
     private static final Unfinished RESTART = new Unfinished("issuer");
 
     public IssuerAccepted() {
@@ -74,9 +77,10 @@ public final class IssuerAccepted extends NamedStep implements MaintenanceStep, 
         var issuers = AccountIssuers.of(cluster);
         var has = AccountIssuers.in(text, cluster);
         var changed = text.isEmpty() ? List.<String>of() : changed(now.seen(seen.host()), now);
-        var refusal = changed.isEmpty()
-                ? Optional.<Decision>empty()
-                : new CredentialsInUse(now.seen(seen.host()), now).refusal();
+        var refusal = malformed(has, fleet)
+                .or(() -> changed.isEmpty()
+                        ? Optional.empty()
+                        : new CredentialsInUse(now.seen(seen.host()), now).refusal());
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -109,6 +113,51 @@ public final class IssuerAccepted extends NamedStep implements MaintenanceStep, 
         return Decision.change(
                 "a new service account issuer; pods keep their tokens, because " + has.getFirst() + " stays accepted",
                 Components.inTurn(RESTART, restart(next.get(), seen, cluster), seen, fleet));
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.LEFTOVERS, plan -> {
+            var now = plan.fleet().advisory();
+            var cluster = now.cluster();
+            return now.answering(cluster.masters()).stream()
+                    .filter(_ -> !cluster.kubeadm().stopAccepting().isEmpty())
+                    .map(now::seen)
+                    .filter(master -> Known.orElse(
+                            () -> master.get(CredentialsInUse.flags(cluster)).isFile(), false))
+                    .limit(1)
+                    .flatMap(master -> new CredentialsInUse(master, now).idleEntries().stream())
+                    .toList();
+        });
+    }
+
+    /** Refuses an empty issuer, and several in one value. A cluster that already runs with such a value keeps it. */
+    private static Optional<Decision> malformed(List<String> running, Fleet fleet) {
+        var where = "kubeadm.extraArgs.apiserver." + AccountIssuers.FLAG;
+        var given = AccountIssuers.defined(fleet.cluster());
+        if (given.stream().noneMatch(it -> (it.isBlank() || it.contains(",")) && !running.contains(it))
+                || !fleet.cluster().kubernetes().atLeast(1, 20)) {
+            return Optional.empty();
+        }
+        var meant = given.stream()
+                .flatMap(it -> Stream.of(it.split(",", -1)))
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .limit(fleet.cluster().kubernetes().atLeast(1, 22) ? Long.MAX_VALUE : 1)
+                .toList();
+        return Optional.of(
+                meant.isEmpty()
+                        ? Reported.refused(
+                                fleet,
+                                where,
+                                "an API server does not start with an empty service account issuer",
+                                Remedies.remove(where).as("remove the flag to get the default issuer"))
+                        : Reported.refused(
+                                fleet,
+                                where,
+                                "an API server does not split this flag at commas, so the whole value would be one issuer",
+                                Remedies.set(where, meant).as("write the list [" + String.join(", ", meant) + "]")));
     }
 
     /** The settings of the API server that this apply changes. A unit is written whole, so any of its flags may change. */

@@ -6,6 +6,7 @@ import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.host.Trust;
+import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.util.TextDigest;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedFleet;
@@ -42,6 +43,11 @@ public final class EtcdClusters {
 
     public static EtcdClusters in(SimulatedFleet fleet) {
         return FleetParts.of(fleet).service(EtcdClusters.class);
+    }
+
+    /** The objects of each cluster, the oldest cluster first. */
+    public List<ApiObjects> objects() {
+        return clusters.values().stream().map(cluster -> cluster.objects).toList();
     }
 
     /** Every member that runs and can be reached. */

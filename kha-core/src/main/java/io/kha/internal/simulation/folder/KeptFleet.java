@@ -10,6 +10,7 @@ import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.Vips;
+import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -44,7 +46,9 @@ public final class KeptFleet {
 
     private record Stored(List<Machine> machines, JsonNode shared) {}
 
-    /** Stored after the shared parts, where earlier releases ignore it. */
+    private record Tokens(Map<String, ApiObjects.Token> byPod) {}
+
+    /** Stored after the shared parts, where earlier releases ignore it. The {@link Tokens} of each etcd cluster follow it. */
     private static final int REVISION = 1;
 
     public final SimulatedFleet fleet;
@@ -103,6 +107,12 @@ public final class KeptFleet {
         }
         if (!stored.shared().has(shared().size())) {
             fleet.hosts().forEach(KeptFleet::addHealthcheckClient);
+        }
+        int next = shared().size() + 1;
+        for (var objects : EtcdClusters.in(fleet).objects()) {
+            if (stored.shared().has(next)) {
+                objects.tokens.putAll(((Tokens) codec.made(stored.shared().get(next++), Tokens.class)).byPod());
+            }
         }
         FleetParts.of(fleet).unlocked = this::saveIfIdle;
     }
@@ -180,7 +190,11 @@ public final class KeptFleet {
             }
         }
         if (!used.isEmpty()) {
-            var all = Lists.with(others, new Stored(used, ((ArrayNode) codec.write(shared())).add(REVISION)));
+            var shared = ((ArrayNode) codec.write(shared())).add(REVISION);
+            EtcdClusters.in(fleet)
+                    .objects()
+                    .forEach(it -> shared.add(codec.write(new Tokens(new TreeMap<>(it.tokens)))));
+            var all = Lists.with(others, new Stored(used, shared));
             file.write(Json.object().set("fleets", codec.write(all)));
         }
     }

@@ -26,7 +26,7 @@ public final class ApiObjects {
     /** A pod's token. It is signed by an issuer with a key, for the ServiceAccount with a UID, since a boot of the pod's node. */
     public record Token(String issuer, String key, String account, int boots, Instant due) {}
 
-    /** By the UIDs of their pods. A fleet from a directory issues them anew. */
+    /** By the UIDs of their pods. A directory stores them apart, where earlier releases ignore them. */
     public final transient Map<String, Token> tokens = new HashMap<>();
 
     private record Round(Object inputs, long writes, long end) {}
