@@ -186,7 +186,7 @@ each_part() {
   "$1" adoption-seeds 10 "simulated: 100 clusters of kubeadm with random edits are adopted, grown, upgraded, renewed and restored" simulated AdoptionSeedsTest -Dkha.adoption.first=-4 -Dkha.adoptions=100
   "$1" removed-fixes 3 "simulated: five fixes are taken out, one at a time, and the crossing finds each" "$root/kha-tests/src/test/removed-fixes"
   "$1" drift-simulated 3 "simulated: each file of a node is edited or deleted before each operation that writes files" simulated DriftCrossingTest -Dkha.stride=1
-  "$1" flag-sweep 25 "simulated: each flag of the components and each kubelet field is set by hand on one host, and the first remedy is followed" sweep FlagSweepTest
+  "$1" flag-sweep 12 "simulated: each flag of the components and each kubelet field is set by hand on one host, and the first remedy is followed" sweep FlagSweepTest
   "$1" seeds-dual-stack 5 "simulated: 1,000 schedules of faults and 30 walks with IPv4 and IPv6" simulated SeedsTest,WalkTest -Dkha.seed.first=46000000 -Dkha.seeds=1000 -Dkha.walk.first=46000000 -Dkha.walks=30
   "$1" seeds-pools 4 "simulated: 1,000 schedules of faults and 30 walks with pools" simulated SeedsTest,WalkTest -Dkha.seed.first=47000000 -Dkha.seeds=1000 -Dkha.walk.first=47000000 -Dkha.walks=30
   "$1" seeds-proxies 6 "simulated: 1,000 schedules of faults and 30 walks with a proxy on every node" simulated SeedsTest,WalkTest -Dkha.seed.first=-1000 -Dkha.seeds=1000 -Dkha.walk.first=-30 -Dkha.walks=30
@@ -194,7 +194,7 @@ each_part() {
   "$1" opentofu 1 "OpenTofu prints the outputs that the example of environments has recorded" opentofu
   "$1" half-done-simulated 4 "simulated: an upgrade, a restore and a rotation that 80b5873d, bd489b69 and a34943b50 left half done are ended; their untouched clusters have no drift" half_done 80b5873d bd489b69 a34943b50
   "$1" quorum 5 "simulated: all states of etcd's members, in all orders" simulated QuorumGateTest -Dkha.orders.all=true
-  "$1" sweep-damage 10 "simulated: each file of the control plane and each object of the system add-ons is damaged before a restart" sweep DamageSweepTest
+  "$1" sweep-damage 4 "simulated: each file of the control plane and each object of the system add-ons is damaged before a restart" sweep DamageSweepTest
   "$1" sweep-bring-up 7 "simulated: a crash at every point of a bring-up" sweep CrashTest,ApiCrashTest
   "$1" sweep-binaries 13 "simulated: the same from binaries, also in an upgrade, a renewal, a rotation and the layout of 2015" sweep BinariesTest
   "$1" sweep-changes 19 "simulated: a failure at every operation of restores, renewals, changed settings and files, rotations, adoptions and charts" sweep BackupTest,UndoRestoreTest,ExpiredCertificatesTest,ChangedClusterTest,EncryptedByDefaultTest,EndpointMovesTest,AdoptedClusterTest,ExistingEtcdTest,ServingCertificatesTest,CloudAndServiceProxyTest,ArchitecturesTest,ChartsTest,DefinedFilesTest,HardenedClusterTest,SentContainerdTest
