@@ -39,7 +39,14 @@ final class Converged {
 
     /** The same as {@link #check} once the timer has run again: verify warns of a snapshot that failed during an outage. */
     static void afterAnOutage(Kha kha, SimulatedFleet fleet, Cluster wanted) {
-        kha.verify(wanted).orThrow();
+        var report = kha.verify(wanted);
+        if (report.findings().stream().anyMatch(Converged::isOfTwoMembers)) { // never healthy
+            assertEquals(
+                    List.of(),
+                    report.findings().stream().filter(Diagnostic::isError).toList());
+        } else {
+            report.orThrow();
+        }
         fleet.advance(Duration.ofHours(12));
         check(kha, wanted);
     }
@@ -54,8 +61,12 @@ final class Converged {
     /** The findings, without the one that every etcd of two members has. */
     static List<Diagnostic> found(Kha kha, Cluster cluster) {
         return kha.verify(cluster).findings().stream()
-                .filter(it -> !it.what().startsWith("etcd has two members"))
+                .filter(it -> !isOfTwoMembers(it))
                 .toList();
+    }
+
+    private static boolean isOfTwoMembers(Diagnostic finding) {
+        return finding.what().startsWith("etcd has two members");
     }
 
     /** Applies a saved plan again and again, while some operations fail at their first attempt; all with {@code -Dkha.stride=1}. Runs a check after every failure. */
