@@ -46,6 +46,7 @@ import java.util.stream.Stream;
  */
 public final class IssuerAccepted extends NamedStep implements MaintenanceStep, Disruptive, Reviewer {
     private static final Unfinished RESTART = new Unfinished("issuer");
+    private static final String ISSUER = "kubeadm.extraArgs.apiserver." + AccountIssuers.FLAG;
 
     public IssuerAccepted() {
         super(StepId.SETTINGS_ISSUER, "the apiserver accepts the tokens of the definition's issuer");
@@ -133,7 +134,6 @@ public final class IssuerAccepted extends NamedStep implements MaintenanceStep, 
 
     /** Refuses an empty issuer, and several in one value. A cluster that already runs with such a value keeps it. */
     private static Optional<Decision> malformed(List<String> running, Fleet fleet) {
-        var where = "kubeadm.extraArgs.apiserver." + AccountIssuers.FLAG;
         var given = AccountIssuers.defined(fleet.cluster());
         if (given.stream().noneMatch(it -> (it.isBlank() || it.contains(",")) && !running.contains(it))
                 || !fleet.cluster().kubernetes().atLeast(1, 20)) {
@@ -150,14 +150,14 @@ public final class IssuerAccepted extends NamedStep implements MaintenanceStep, 
                 meant.isEmpty()
                         ? Reported.refused(
                                 fleet,
-                                where,
+                                ISSUER,
                                 "an API server does not start with an empty service account issuer",
-                                Remedies.remove(where).as("remove the flag to get the default issuer"))
+                                Remedies.remove(ISSUER).as("remove the flag to get the default issuer"))
                         : Reported.refused(
                                 fleet,
-                                where,
+                                ISSUER,
                                 "an API server does not split this flag at commas, so the whole value would be one issuer",
-                                Remedies.set(where, meant).as("write the list [" + String.join(", ", meant) + "]")));
+                                Remedies.set(ISSUER, meant).as("write the list [" + String.join(", ", meant) + "]")));
     }
 
     /** The settings of the API server that this apply changes. A unit is written whole, so any of its flags may change. */
