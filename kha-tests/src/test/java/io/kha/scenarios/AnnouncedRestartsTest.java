@@ -18,6 +18,7 @@ import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -72,6 +73,26 @@ class AnnouncedRestartsTest implements Observer {
         assertTrue(restarts.containsKey(new Restart("m3", "kube-apiserver")), restarts::toString);
         assertTrue(plan.summary().contains("afterwards restarts 3 apiservers, one at a time\n"), plan::summary);
         assertFalse(plan.summary().contains("the API stays available"), plan::summary);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STACKED, true, false", "STACKED, false, true", "STACKED, false, false", "BINARIES, true, false"})
+    void inTheRestoreOfABackupWithOlderAddons(Layout layout, boolean dns, boolean proxy) {
+        var site = CrossingSite.running(layout);
+        if (dns) {
+            site.edit(c -> c.dns(it -> it.upstream("192.168.60.2")));
+        }
+        if (proxy) {
+            site.edit(c -> c.kubeadm(k -> k.kubeProxy(Map.of("metricsBindAddress", "0.0.0.0:10249"))));
+        }
+        site.run(CrossingCommand.APPLY);
+        var effects = run(CrossingCommand.RESTORE, site).highlights().stream()
+                .filter(it -> it.kind().equals(Highlight.EFFECT) && it.action().matches("apply|roll"))
+                .map(it -> it.action() + " " + it.components())
+                .toList();
+        assertEquals(
+                dns ? List.of("apply [kube-system/coredns]") : proxy ? List.of("roll [kube-proxy]") : List.of(),
+                effects);
     }
 
     private Plan run(CrossingCommand command, CrossingSite site) {

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.restore.Restore;
+import io.kha.internal.recipe.restore.RestoredSettings;
 import io.kha.internal.recipe.system.SystemPorts;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.ReadyApiservers;
@@ -108,7 +109,7 @@ final class Effects {
 
     /**
      * The operations that users may feel. Most plans show the most that kha's own add-ons could need, which is seldom needed. For those, the
-     * rollouts count that their steps would start on the cluster as it is.
+     * rollouts count that their steps would start on the cluster as it is, or as a restore brings it back.
      */
     static List<Op> likelyOps(PlannedStep step, Draft plan) {
         var bound = step.open()
@@ -117,9 +118,15 @@ final class Effects {
         if (Trait.KEEPS_PODS.isOf(step.id())) {
             return List.of();
         }
-        return bound
+        return bound && !followsOlderBackup(step, plan)
                 ? Known.orElse(() -> rolloutsDue(step.id(), plan), List.of())
                 : plan.ops().apply(step);
+    }
+
+    private static boolean followsOlderBackup(PlannedStep step, Draft plan) {
+        return Restore.by(plan.recipe())
+                .filter(restore -> new RestoredSettings(restore, plan.fleet()).mayRollOut(step))
+                .isPresent();
     }
 
     private static List<Op> rolloutsDue(String id, Draft plan) {

@@ -8,11 +8,12 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Rewrite;
+import io.kha.internal.step.StepId;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Tells where a backup's ConfigMaps have the definition's settings already. A restore leaves those alone, and so keeps their manual edits. */
-record RestoredSettings(Restore restore, Fleet fleet) {
+public record RestoredSettings(Restore restore, Fleet fleet) {
     private static final String KUBE_PROXY = "kubeadm|(kubeadm\\.kubeProxy|serviceProxy)\\b.*";
 
     /** Too many settings reach the control plane and the kubelets to list them, so this names those that do not. */
@@ -50,6 +51,17 @@ record RestoredSettings(Restore restore, Fleet fleet) {
             case SET_KUBE_PROXY -> proxy;
             case UPGRADE, REBUILD, SET_NAMES, ETCD_PATCHES, ETCD_FLAGS, ROTATE_CONTROL_PLANE -> Stream.empty();
         };
+    }
+
+    /** Whether a step on the API may find older settings of CoreDNS or kube-proxy in the backup, and roll out the definition's. */
+    public boolean mayRollOut(PlannedStep step) {
+        if (restore.backup().isEmpty()) {
+            return false;
+        }
+        return StepId.DNS_SETTINGS.is(step)
+                ? !has("dns\\b.*")
+                : (StepId.KUBE_PROXY_ENDPOINT.is(step) || StepId.KUBE_PROXY_SETTINGS.is(step))
+                        && !has(SettingGroup.KUBE_PROXY);
     }
 
     boolean hasKubeProxyFields() {
