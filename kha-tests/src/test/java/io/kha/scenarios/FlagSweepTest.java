@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.fixtures.Sample;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.util.Lists;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,7 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Sets each flag of the real components, and each kubelet field, by hand on one host, and follows verify's first remedy. It must not be
- * refused, loop, or lower the tolerance. {@code -Dkha.stride=1} takes all settings, {@code -Dkha.flags=PATTERN} those whose
+ * refused, loop, or lower the tolerance, and verify must find each edit that is not in {@link #UNREPORTED}.
+ * {@code -Dkha.stride=1} takes all settings, {@code -Dkha.flags=PATTERN} those whose
  * {@code PROGRAM NAME=VALUE} has a match, and {@code -Dkha.onlyPlans=true} leaves out the applies.
  */
 @Tag("slow")
@@ -35,6 +39,29 @@ class FlagSweepTest {
             "(?i)(kubelet|fields) (cgroup-?driver|(cpu|memory)-?manager-?policy)=.*",
                     "the kubelet does not start, and the first remedy is to read its log",
             "kubelet node-ip=10.0.0.11", "no note has a kubelet's own address to compare with");
+
+    /** The edits that verify does not report, with the reason. docs/reference/drift.md names them too. */
+    private static final Map<String, String> UNREPORTED = Map.of(
+            "etcd (name|initial-cluster)=.*", "a member with data takes its identity and its peers from that data",
+            "kube-controller-manager cluster-name=.*",
+                    "only the cloud providers that Kubernetes 1.31 has removed use it",
+            "kubelet (address=OWN|provider-id=.*)", "the value is the host's own",
+            "kubelet register-with-taints=.*", "it counts only when the Node is created",
+            "kubelet pod-infra-container-image=.*", "containerd chooses the pause image",
+            "fields containerRuntimeEndpoint=.*", "the flag of these kubelets takes precedence");
+
+    /** The values that a real kubeadm writes, and the simulated one leaves out. Any other value of these settings is an edit. */
+    private static final Set<String> WRITTEN_BY_KUBEADM = Set.of(
+            "etcd client-cert-auth=true",
+            "etcd peer-client-cert-auth=true",
+            "etcd experimental-initial-corrupt-check=true",
+            "kube-apiserver allow-privileged=true",
+            "kube-apiserver enable-bootstrap-token-auth=true",
+            "kube-controller-manager allocate-node-cidrs=true",
+            "kube-controller-manager use-service-account-credentials=true",
+            "fields authentication={anonymous: {enabled: false}}",
+            "fields authentication={webhook: {enabled: true}}",
+            "fields rotateCertificates=true");
 
     private static final String FILE = "/etc/kubernetes/pki/mine";
 
@@ -116,9 +143,10 @@ class FlagSweepTest {
             try {
                 var taken = followed(setting, host);
                 ways.merge(taken.toString(), 1, Integer::sum);
-                if (taken.isEmpty()) {
-                    System.out.println("no finding for " + setting + " on " + host);
-                }
+                assertEquals(
+                        UNREPORTED.keySet().stream().anyMatch(setting.toString()::matches),
+                        taken.isEmpty(),
+                        "whether verify finds nothing");
             } catch (AssertionError | RuntimeException e) {
                 wrong.add(setting + " on " + host);
                 System.out.println(wrong.getLast() + ": " + e);
@@ -131,6 +159,15 @@ class FlagSweepTest {
         assertEquals(List.of(), wrong);
     }
 
+    /** What a file says, whatever the order and the quotes of its settings. */
+    private static Object values(Setting setting, String text) {
+        return switch (setting.program) {
+            case "fields" -> Documents.first(text);
+            case "kubelet" -> Documents.flags(List.of(text.split("[\\s\"]+", -1)));
+            default -> new StaticPod(setting.program, Documents.first(text).path("spec")).flags();
+        };
+    }
+
     private static List<String> followed(Setting setting, String name) {
         try (var operator = new FirstRemedy()) {
             var host = operator.fleet.host(name);
@@ -139,7 +176,9 @@ class FlagSweepTest {
             var file = host.file(edit.path());
             var before = host.text(edit.path());
             host.write(FILE, "kind: Mine\n");
-            if (before.replaceFirst(edit.pattern(), edit.replacement()).equals(before)) {
+            var after = before.replaceFirst(edit.pattern(), edit.replacement());
+            if (values(setting, before).equals(values(setting, after))
+                    || WRITTEN_BY_KUBEADM.contains(setting.toString())) {
                 return List.of("has it already");
             }
             edit.make(operator.fleet);

@@ -158,6 +158,56 @@ class JudgedEditsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kubelet | hostname-override | mine | would abandon its Node
+            kubelet | address | 10.0.0.11 | the address of m1
+            kubelet | container-runtime-endpoint | unix:///run/mine.sock | a socket that does not exist
+            etcd | listen-peer-urls | https://10.0.0.12:2390 | another port in its peer URLs
+            etcd | initial-cluster-state | mine | etcd does not start
+            kube-controller-manager | allocate-node-cidrs | false | another --allocate-node-cidrs
+            """)
+    void aWrongValueThatKubeadmDerivesIsAnError(String program, String flag, String value, String why) {
+        try (var operator = new FirstRemedy()) {
+            var edit = HandEdit.setting(program, flag, value);
+            edit.make(operator.fleet);
+            says(operator.findings().stream().filter(Diagnostic::isError).toList(), why);
+            operator.toTheEnd();
+
+            assertEquals(List.of("run", "apply"), operator.taken);
+            assertFalse(edit.lasts(operator.fleet));
+        }
+    }
+
+    @Test
+    void aKubeletWithFlagsOfItsOwnKeepsItsFile() {
+        try (var operator = new FirstRemedy()) {
+            var host = operator.fleet.host("m2");
+            HandEdit.setting("kubelet", "provider-id", "mine").make(operator.fleet);
+            var before = host.text(HandEdit.FLAGS);
+            HandEdit.setting("kubelet", "hostname-override", "mine").make(operator.fleet);
+            operator.byHand = () -> host.write(HandEdit.FLAGS, before);
+            operator.toTheEnd();
+
+            assertEquals(List.of("manual"), operator.taken);
+        }
+    }
+
+    @Test
+    void aRuntimeEndpointInTheKubeletsFieldsHasToExist() {
+        try (var operator = new FirstRemedy()) {
+            var host = operator.fleet.host("m2");
+            host.write(
+                    HandEdit.FLAGS, host.text(HandEdit.FLAGS).replaceFirst("--container-runtime-endpoint=\\S+ ", ""));
+            HandEdit.setting("fields", "containerRuntimeEndpoint", "unix:///run/mine.sock")
+                    .make(operator.fleet);
+            says(operator.findings(), "has containerRuntimeEndpoint with a socket that does not exist");
+
+            host.write("/run/mine.sock", "");
+            assertEquals(List.of(), operator.findings());
+        }
+    }
+
     @Test
     void aUnitThatForcesANewClusterIsAnError_andGetsNoMember() {
         var external = Definition.parse(FirstRemedy.YAML.replace("{stacked: true}", "{}"));

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * @param allocated whether Kubernetes assigns them; with the bridge network kha does
  * @param prefix the prefix length of a node's subnet in each family
  */
-record NodeShares(boolean allocated, String prefix) {
+public record NodeShares(boolean allocated, String prefix) {
     private static final String ALLOCATE = "allocate-node-cidrs";
     private static final String SIZE = "node-cidr-mask-size";
 
@@ -62,6 +62,15 @@ record NodeShares(boolean allocated, String prefix) {
     static NodeShares of(Map<String, String> flags, Cluster cluster) {
         var own = IpFamily.joined(cluster, family -> flags.getOrDefault(size(family), family.isV6() ? "64" : "24"));
         return new NodeShares(!"false".equals(flags.get(ALLOCATE)), flags.getOrDefault(SIZE, own));
+    }
+
+    /** What the flags do, whichever of them gives the size. kube-controller-manager refuses the size of a family that the cluster lacks. */
+    public static String effect(Map<String, String> flags, Cluster cluster) {
+        var shares = of(flags, cluster);
+        var foreign = new TreeSet<>(Set.of(SIZE + "-ipv4", SIZE + "-ipv6"));
+        foreign.retainAll(flags.keySet());
+        IpFamily.of(cluster).forEach(family -> foreign.remove(size(family)));
+        return shares.allocated ? shares.prefix + foreign : "none";
     }
 
     private static String size(IpFamily family) {

@@ -153,6 +153,6 @@ final class EditsByHand implements Comparison {
                         new Keeping(edit, fleet)
                                 .or(() -> new PutBack(edit.path(), seen, fleet).remedies("undo the edit in the file"))))
                 .toList();
-        return Lists.concat(invalid, harmful.ofDerived(), edits);
+        return Lists.concat(invalid, harmful.ofDerived(), new KubeletOwnValues(seen, fleet).drift(), edits);
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.drift;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Host;
+import io.kha.Kubeadm;
 import io.kha.internal.adoption.InForce;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.checks.Judgement;
@@ -10,6 +11,8 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.NodeShares;
 import io.kha.internal.render.Patches;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Lists;
@@ -18,10 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Finds the flags in a master's manifests that do harm. It needs neither notes nor the API, which may be down because of them. */
 record HarmfulFlags(Seen seen, Fleet fleet) {
+    private static final String DATA = "data-dir";
+
     private boolean applies() {
         return NodeFile.areKnown(fleet.cluster()) && fleet.cluster().masters().contains(seen.host());
     }
@@ -90,29 +97,74 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
     List<Drift> ofDerived() {
         var cluster = fleet.cluster();
         var port = String.valueOf(cluster.kubeadm().bindPort());
+        var manager = KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.CONTROLLER_MANAGER);
         return Stream.of(
-                        derived("kube-apiserver", "secure-port", port),
-                        derived(Judgement.ETCD, "data-dir", cluster.etcd().dataDir()))
+                        derived("kube-apiserver", "secure-port", port, it -> it),
+                        derived(Judgement.ETCD, DATA, cluster.etcd().dataDir(), it -> it.replaceFirst("/+$", "")),
+                        peerPort(),
+                        derived(
+                                "kube-controller-manager",
+                                "--allocate-node-cidrs or node subnet size",
+                                flags -> Optional.of(NodeShares.effect(flags, cluster)),
+                                NodeShares.effect(manager, cluster)),
+                        unknownState())
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Optional<Drift> derived(String pod, String flag, String defined) {
-        var has = applies() ? StaticPod.of(seen, pod).flags().getOrDefault(flag, defined) : defined;
-        if (has.replaceFirst("/+$", "").equals(defined.replaceFirst("/+$", ""))
+    /** Of a flag's URLs, one with the definition's port is enough. */
+    private Optional<Drift> peerPort() {
+        var port = ":" + fleet.cluster().etcd().peerPort();
+        return derived(
+                Judgement.ETCD,
+                "port in its peer URLs",
+                flags -> Stream.of("listen-peer-urls", "initial-advertise-peer-urls")
+                        .map(flag -> flags.getOrDefault(flag, port))
+                        .filter(urls -> !urls.contains(port))
+                        .findFirst()
+                        .or(() -> Optional.of(port)),
+                port);
+    }
+
+    private Optional<Drift> derived(String pod, String flag, String defined, UnaryOperator<String> plain) {
+        return derived(
+                pod, "--" + flag, flags -> Optional.ofNullable(flags.get(flag)).map(plain), plain.apply(defined));
+    }
+
+    private Optional<Drift> derived(
+            String pod, String setting, Function<Map<String, String>, Optional<String>> value, String defined) {
+        Function<Seen, Optional<String>> on =
+                master -> Optional.of(StaticPod.of(master, pod).flags())
+                        .filter(it -> !it.isEmpty())
+                        .flatMap(value);
+        if (!applies()
+                || on.apply(seen).orElse(defined).equals(defined)
                 || fleet.answering(fleet.cluster().masters()).stream()
-                        .noneMatch(it -> defined.equals(
-                                StaticPod.of(fleet.seen(it), pod).flags().get(flag)))) {
+                        .noneMatch(it -> on.apply(fleet.seen(it)).equals(Optional.of(defined)))) {
             return Optional.empty();
         }
         var path = Apiservers.manifest(pod).path();
         // Only a person knows which directory has the member's newest data.
-        var remedy = pod.equals(Judgement.ETCD)
+        var remedy = setting.equals("--" + DATA)
                 ? Remedies.manual("give the flag the definition's value, with the member's data in that directory")
                         .on(seen.host())
                 : new PutBack(path, seen, fleet).ofBroken("give the flag the definition's value", LostFiles.APPLY);
-        var what = "has another --" + flag + " than the definition and other masters";
+        var what = "has another " + setting + " than the definition and other masters";
         return Optional.of(new Drift(path, Drift.Kind.BROKEN, what, remedy));
+    }
+
+    /** A member with data ignores this flag, but etcd parses it first. */
+    private Optional<Drift> unknownState() {
+        var path = StackedEtcd.MANIFEST.path();
+        return Optional.of(seen)
+                .filter(_ -> applies() && fleet.cluster().etcd().isStacked())
+                .map(it -> StaticPod.of(it, Judgement.ETCD).flags().get("initial-cluster-state"))
+                .filter(state -> !state.matches("new|existing"))
+                .map(_ -> new Drift(
+                        path,
+                        Drift.Kind.BROKEN,
+                        "has an --initial-cluster-state with which etcd does not start",
+                        new PutBack(path, seen, fleet).ofBroken("set the flag to existing", LostFiles.APPLY)));
     }
 
     /** If masters have exchanged their addresses, no file is wrong. */
