@@ -216,7 +216,8 @@ public enum StepId {
     KUBEADM_RENEWED(repairs(CERTIFICATES, IN_RENEWAL, NEEDS_ONE_SIGNER, RENEWS, PREPARES_JOINS)),
     KUBELET_CERTIFICATE(vital(KUBELET).coded(ErrorCode.CERTIFICATE_PROBLEM)),
     KUBELET_CERTIFICATE_READ(repairs(KUBELET, RENEWS).coded(ErrorCode.CERTIFICATE_PROBLEM)),
-    KUBELET_DRIVER(vital(KUBELET)), KUBELET_EXPIRED(vital(KUBELET, IN_RENEWAL).coded(ErrorCode.CERTIFICATE_PROBLEM)),
+    KUBELET_DRIVER(vital(KUBELET)), KUBELET_EXPIRED(vital(KUBELET, IN_RENEWAL).coded(ErrorCode.CERTIFICATE_PROBLEM)
+            .harmless("the link is replaced only if its certificate is missing or about to expire", "run ln -sfn */pki/kubelet-server-kha.pem */pki/kubelet-server-current.pem")),
     KUBELET_FLAGS(builds(KUBELET)), KUBELET_REGISTERED(repairs(KUBELET).inRestore(NEVER)),
     KUBELET_REPORTS(repairs(KUBELET, IN_RENEWAL)), KUBELET_RUNS(vital(KUBELET)), KUBELET_POOL(builds(KUBELET, SETS_KUBELET)),
     KUBERNETES_PRESENT(vital(BINARIES)), KUBERNETES_FILES(vital(BINARIES, INSTALLS_PROGRAMS)),
