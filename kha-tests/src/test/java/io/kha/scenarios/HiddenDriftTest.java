@@ -324,7 +324,9 @@ class HiddenDriftTest {
                 var out = new GZIPOutputStream(Files.newOutputStream(file))) {
             var document = JsonTrees.JSON.readTree(in);
             var shared = (ArrayNode) document.at("/fleets/0/shared");
-            shared.remove(shared.size() - 1);
+            while (shared.size() > 4) { // earlier releases stored neither a revision nor the tokens of pods
+                shared.remove(4);
+            }
             JsonTrees.JSON.writeValue(out, document);
         }
         try (var kha = Built.kha(SimulatedFleet.keptIn(folder, SINGLE))) {

@@ -591,10 +591,6 @@ class ChecksTest {
 
     private static Given healthy() {
         var given = new Given(Examples.ha());
-        Examples.ha()
-                .hosts()
-                .forEach(host ->
-                        given.told(host.name(), AddonsAccepted.tokens(Examples.ha()), new CommandAnswer(0, "", "")));
         given.absent(DnsSpread.DEPLOYMENT)
                 .there("/apis/apps/v1/daemonsets", ApiDocs.list())
                 .there("/apis/certificates.k8s.io/v1/certificatesigningrequests", ApiDocs.list())

@@ -155,6 +155,9 @@ final class Given implements Fleet, Seen {
             if (read.equals(DnsLookup.read(cluster))) {
                 return (A) new CommandAnswer(0, "host 6b 68 85 80 00 01 00 01\npod 6b 68 85 80 00 01 00 01\n", "");
             }
+            if (read.equals(AddonsAccepted.tokens(cluster))) {
+                return (A) new CommandAnswer(0, "", "");
+            }
             if (read.equals(FlannelSubnets.SUBNETS) || read.equals(KubeletSkew.ADOPTED)) {
                 return (A) FileState.ABSENT;
             }
