@@ -29,7 +29,7 @@ class ProofPartsTest {
 
     @Test
     void everyTestThatTakesAStrideIsInASweep() throws IOException {
-        var striding = tests("\"kha\\.stride\"|\\bConverged\\.(stumbling|rotated)\\(");
+        var striding = tests("\"kha\\.stride\"|\\bConverged\\.(stumbling|rotated)\\(|\\bSample\\.oneOf\\(");
         assertEquals(Set.of(), without(striding, named("\" sweep ")));
     }
 

@@ -12,12 +12,14 @@ import io.kha.ConfigFile;
 import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Secret;
+import io.kha.fixtures.Sample;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.kubernetes.Token;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -25,8 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change of what API servers accept leaves every token and certificate valid, or is refused. */
@@ -44,6 +46,22 @@ class IssuerChangeTest {
     private Kha kha;
     private Cluster cluster;
     private PodTokens tokens;
+
+    static List<Layout> layouts() {
+        return Sample.oneOf(List.of(Layout.STACKED, Layout.EXTERNAL, Layout.BINARIES));
+    }
+
+    static List<Layout> podsOrUnits() {
+        return Sample.oneOf(List.of(Layout.STACKED, Layout.BINARIES));
+    }
+
+    static List<String> releasesWithoutLists() {
+        return Sample.oneOf(List.of("1.22.17", "1.30.2"));
+    }
+
+    static List<Arguments> editsBeforeARestore() {
+        return Sample.oneOf(List.of(Arguments.of(true, false), Arguments.of(false, false), Arguments.of(true, true)));
+    }
 
     @AfterEach
     void close() {
@@ -159,7 +177,7 @@ class IssuerChangeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STACKED", "EXTERNAL", "BINARIES"})
+    @MethodSource("layouts")
     void aNewIssuerKeepsTheFormerOneUntilItIsDropped(Layout layout) {
         start(layout);
         assertTrue(kha.plan(with(FLAG, OWN)).diff().contains("pods keep their tokens"));
@@ -186,18 +204,24 @@ class IssuerChangeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STACKED", "BINARIES"})
+    @MethodSource("podsOrUnits")
     void anInterruptedChangeRefusesNoToken(Layout layout) {
         start(layout);
         var next = with(FLAG, OWN);
-        Converged.stumblingEverywhere(kha, fleet, kha.plan(next), _ -> true);
+        int stride = Sample.stride(3);
+        var order = new HashMap<String, Integer>();
+        Converged.stumblingEverywhere(
+                kha,
+                fleet,
+                kha.plan(next),
+                op -> order.computeIfAbsent(op.describe(), _ -> order.size()) % stride == Sample.offset(stride));
         Converged.check(kha, next);
         assertIssuers(OWN, USUAL);
         tokens.assertNoneWasRefused();
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STACKED", "BINARIES"})
+    @MethodSource("podsOrUnits")
     void restoresKeepBothIssuers(Layout layout, @TempDir Path folder) {
         start(layout);
         var before = Backup.at(folder.resolve("before"));
@@ -215,7 +239,7 @@ class IssuerChangeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.22.17", "1.30.2"})
+    @MethodSource("releasesWithoutLists")
     void releasesWithoutListsKeepItToo(String version) {
         cluster = CrossingSite.bare(Layout.STACKED).definition.with(c -> c.kubernetes(version));
         fleet = CrossingSite.bare(Layout.STACKED).fleet;
@@ -230,7 +254,7 @@ class IssuerChangeTest {
 
     /** Before Kubernetes 1.29, a patch cannot take the former issuer out of what the restored kubeadm-config gives a joining master. */
     @ParameterizedTest
-    @CsvSource({"true, false", "false, false", "true, true"})
+    @MethodSource("editsBeforeARestore")
     void aMasterThatJoinsInARestoreGetsNoIssuerTwice(boolean applied, boolean otherEdit, @TempDir Path folder) {
         var former = "https://id.example.org";
         cluster = CrossingSite.bare(Layout.STACKED).definition.with(c -> c.kubernetes("1.28.15"));
@@ -251,7 +275,7 @@ class IssuerChangeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STACKED", "EXTERNAL", "BINARIES"})
+    @MethodSource("layouts")
     void aNewClusterAcceptsOnlyItsOwnIssuer(Layout layout) {
         var site = CrossingSite.bare(layout);
         var issuer = OWN + "/team%20a";
@@ -302,7 +326,7 @@ class IssuerChangeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STACKED", "BINARIES"})
+    @MethodSource("podsOrUnits")
     void anAudienceGoesOnlyWhenItIsNamed(Layout layout) {
         start(layout);
         assertRefused(with("api-audiences", "api"), "set api-audiences to [api, " + USUAL + "]");
@@ -324,7 +348,7 @@ class IssuerChangeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STACKED", "BINARIES"})
+    @MethodSource("podsOrUnits")
     void aSigningKeyIsAcceptedBeforeItSigns(Layout layout) {
         start(layout);
         var other = ConfigFile.secret(Secret.of(fleet.host("m1").text(PKI + "front-proxy-ca.key")));
@@ -345,7 +369,7 @@ class IssuerChangeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STACKED", "BINARIES"})
+    @MethodSource("podsOrUnits")
     void clientsOfTheClustersCaStayAccepted(Layout layout) {
         start(layout);
         var own = fleet.host("m1").text(PKI + "ca.crt");
