@@ -2,10 +2,10 @@ package io.kha.internal.pki;
 
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the certificates in a text. */
 public final class CertificateText {
@@ -40,15 +40,12 @@ public final class CertificateText {
 
     /** The certificates of a file of CAs, without its other blocks and its damaged ones. */
     public static List<X509Certificate> readable(String text) {
-        var certificates = new ArrayList<X509Certificate>();
-        for (var base64 : PemText.base64(text, "CERTIFICATE").toList()) {
-            try {
-                certificates.add(Certificates.first(Pem.write("CERTIFICATE", base64)));
-            } catch (BadPemException _) {
-                continue;
-            }
-        }
-        return certificates;
+        return decoded(PemText.base64(text, "CERTIFICATE"));
+    }
+
+    /** The same from the base64 of each block. */
+    public static List<X509Certificate> decoded(Stream<String> blocks) {
+        return blocks.flatMap(it -> Certificates.decoded(it).stream()).toList();
     }
 
     public static String of(X509Certificate certificate) {

@@ -6,6 +6,9 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.bouncycastle.util.encoders.Base64;
+import org.bouncycastle.util.encoders.DecoderException;
 
 /** Reads and writes certificates in PEM form. */
 final class Certificates {
@@ -48,6 +51,15 @@ final class Certificates {
     /** The CA certificates of a text, found by basicConstraints and not by their order. */
     static List<X509Certificate> authorities(String pem) {
         return read(pem).stream().filter(c -> c.getBasicConstraints() >= 0).toList();
+    }
+
+    /** The certificate in the base64 of a PEM block; empty if it is damaged. */
+    static Optional<X509Certificate> decoded(String base64) {
+        try {
+            return Optional.of(parse(Base64.decode(base64)));
+        } catch (BadPemException | DecoderException _) {
+            return Optional.empty();
+        }
     }
 
     private static X509Certificate parse(byte[] der) {

@@ -58,9 +58,7 @@ public final class KeyFiles {
 
     /** The certificates of a file that can be parsed. */
     public List<X509Certificate> certificates(String path) {
-        return CertificateText.readable(values(path, "certificate")
-                .map(it -> "-----BEGIN CERTIFICATE-----\n" + it + "\n-----END CERTIFICATE-----\n")
-                .collect(Collectors.joining()));
+        return CertificateText.decoded(values(path, "certificate"));
     }
 
     /** The public keys of a file, also those in certificates. */
