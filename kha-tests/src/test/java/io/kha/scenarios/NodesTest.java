@@ -174,10 +174,12 @@ class NodesTest {
                 .forEach(host ->
                         patch("/api/v1/nodes/" + host, "{metadata: {annotations: {io.kha/ready-before: null}}}"));
         var left = kha.verify(newer).findings();
-        assertEquals(1, left.size(), left::toString);
-        has(left, "definition/applied", "has not finished");
-        var rest = Converged.to(kha, newer);
+        assertEquals(2, left.size(), left::toString);
+        has(left, "definition/applied", "has not finished", "api/webhooks", "the API refuses new pods");
+        var rest = kha.plan(newer);
         assertTrue(rest.isEmpty(), rest::diff);
+        fleet.ask("DELETE", HOOKS + "/policy", "", "");
+        Converged.to(kha, newer);
     }
 
     @Test
