@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import io.kha.Cluster;
+import io.kha.internal.releases.SystemAddon;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.internal.step.Inventory;
@@ -173,6 +174,14 @@ public final class ReleasedHosts {
                             "",
                             Map.of()),
                     object);
+        }
+        // The recording left out the ServiceAccounts, and the roles and bindings that are named system:*.
+        for (var path : List.of(
+                SystemAddon.KUBE_PROXY.path("ServiceAccount"),
+                SystemAddon.DNS.path("ServiceAccount"),
+                SystemAddon.DNS.path("ClusterRole"),
+                SystemAddon.DNS.path("ClusterRoleBinding"))) {
+            etcd.objects.put(ApiPath.of(path), new ObjectMapper().createObjectNode());
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.kha.internal.engine;
 
 import static org.junit.jupiter.api.Assertions.*;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.mock;
 
 import io.kha.Cluster;
 import io.kha.ConfigFile;
@@ -78,15 +80,18 @@ class VerifierTest {
     @Test
     void aCheckThatThrowsIsAFindingAndTheOthersAreMade() {
         var number = new int[1];
+        Function<String, Check> asking = id -> new Given(id, Cluster::hosts, _ -> List.of(), fleet -> {
+            fleet.seen(bench.cluster.host("m1")).get(Read.text("/opt/" + number[0]++));
+            return List.of();
+        });
         var checks = List.of(
                 good("own/first"),
                 new Given("own/hosts", VerifierTest::broken, _ -> List.of(), _ -> List.of()),
                 new Given("own/reads", Cluster::hosts, VerifierTest::broken, _ -> List.of()),
                 new Given("own/findings", Cluster::hosts, _ -> List.of(), VerifierTest::broken),
-                new Given("own/asking", Cluster::hosts, _ -> List.of(), fleet -> {
-                    fleet.seen(bench.cluster.host("m1")).get(Read.text("/opt/" + number[0]++));
-                    return List.of();
-                }),
+                // A check in this package counts as kha's, which gets more rounds for each master. A mock is a user's.
+                mock(Check.class, delegatesTo(asking.apply("own/asking"))),
+                asking.apply("own/built-in"),
                 new Given("own/place", Cluster::hosts, _ -> List.of(new Read.Api("/x")), _ -> List.of()),
                 good("own/last"));
         try (var kha = Kha.over(bench.fleet, o -> {
@@ -109,6 +114,7 @@ class VerifierTest {
                             "WARNING own/first found",
                             "ERROR own/findings" + broke,
                             "ERROR own/asking the Java code of this check still asks for more data from the cluster after 5 rounds",
+                            "ERROR own/built-in the Java code of this check still asks for more data from the cluster after 35 rounds",
                             "WARNING own/last found"),
                     own);
             assertTrue(report.checks().contains("own/reads"));
