@@ -276,19 +276,19 @@ class EtcdUpgradeTest {
 
     @Test
     void aNewProgramIsAskedBeforeItReplacesTheOld() throws IOException {
-        apply("3.5.33", Map.of("proxy", "off"));
-        send("3.6.14", Map.of("proxy", "off", "enable-v2", "false"));
+        apply("3.5.33", Map.of("retired", "off"));
+        send("3.6.14", Map.of("retired", "off", "enable-v2", "false"));
         isRefused("etcd 3.6 does not start with these flags: enable-v2");
-        send("3.6.14", Map.of("proxy", "off"));
-        failsFirst("flag provided but not defined: -proxy");
+        send("3.6.14", Map.of("retired", "off"));
+        failsFirst("flag provided but not defined: -retired");
         says("3.5.33", lab.fleet.host("ip-10-0-0-1").text("/usr/local/bin/etcd"));
     }
 
     @Test
     void aNewImageIsAskedBeforeTheContainerGoes() {
         build(c -> c.kubernetes("1.23.17").runtime(ContainerRuntime.docker()));
-        inContainers("3.6.14", Map.of("proxy", "off"));
-        failsFirst("flag provided but not defined: -proxy");
+        inContainers("3.6.14", Map.of("retired", "off"));
+        failsFirst("flag provided but not defined: -retired");
     }
 
     @ParameterizedTest
@@ -296,7 +296,7 @@ class EtcdUpgradeTest {
     void aNewClusterAsksBeforeItsFirstMember(boolean stacked) {
         define(c -> c.etcd(
                 stacked
-                        ? Etcd.stacked().extraArgs(Map.of("proxy", "off"))
+                        ? Etcd.stacked().extraArgs(Map.of("retired", "off"))
                         : Etcd.external().extraArgs(Map.of("feature-gates", "a=true"))));
         says("flag provided but not defined", lab.apply());
         assertFalse(lab.fleet.host("ip-10-0-0-1").file("/var/lib/etcd/member").exists());
@@ -307,7 +307,7 @@ class EtcdUpgradeTest {
         var old = Map.of("experimental-initial-corrupt-check", "false", "proxy", "off", "snapshot-count", "500");
         build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked().extraArgs(old)));
         define(c -> c.kubernetes("1.34.3"));
-        isRefused("kubeadm's etcd 3.6 does not start with these flags: experimental-initial-corrupt-check");
+        isRefused("kubeadm's etcd 3.6 does not start with these flags: experimental-initial-corrupt-check, proxy");
         define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("feature-gates", "InitialCorruptCheck=false"))));
         isRefused("add a flag of the new etcd in a later apply");
 
@@ -322,8 +322,8 @@ class EtcdUpgradeTest {
     @Test
     void kubeadmsNewImageIsAskedBeforeTheUpgrade() {
         build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()));
-        define(c -> c.kubernetes("1.34.3").etcd(Etcd.stacked().extraArgs(Map.of("proxy", "off"))));
-        failsFirst("flag provided but not defined: -proxy");
+        define(c -> c.kubernetes("1.34.3").etcd(Etcd.stacked().extraArgs(Map.of("retired", "off"))));
+        failsFirst("flag provided but not defined: -retired");
     }
 
     @Test
