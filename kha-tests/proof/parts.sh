@@ -195,7 +195,7 @@ each_part() {
   "$1" half-done-simulated 4 "simulated: an upgrade, a restore and a rotation that 80b5873d, bd489b69 and a34943b50 left half done are ended; their untouched clusters have no drift" half_done 80b5873d bd489b69 a34943b50
   "$1" quorum 5 "simulated: all states of etcd's members, in all orders" simulated QuorumGateTest -Dkha.orders.all=true
   "$1" sweep-damage 4 "simulated: each file of the control plane and each object of the system add-ons is damaged before a restart" sweep DamageSweepTest
-  "$1" sweep-issuer 4 "simulated: changes of issuers, audiences and keys in each layout, with a failure at every operation" sweep IssuerChangeTest
+  "$1" sweep-issuer 6 "simulated: changes of issuers, audiences and keys in each layout, with a failure at every operation" sweep IssuerChangeTest
   "$1" sweep-bring-up 7 "simulated: a crash at every point of a bring-up" sweep CrashTest,ApiCrashTest
   "$1" sweep-binaries 13 "simulated: the same from binaries, also in an upgrade, a renewal, a rotation and the layout of 2015" sweep BinariesTest
   "$1" sweep-changes 19 "simulated: a failure at every operation of restores, renewals, changed settings and files, rotations, adoptions and charts" sweep BackupTest,UndoRestoreTest,ExpiredCertificatesTest,ChangedClusterTest,EncryptedByDefaultTest,EndpointMovesTest,AdoptedClusterTest,ExistingEtcdTest,ServingCertificatesTest,CloudAndServiceProxyTest,ArchitecturesTest,ChartsTest,DefinedFilesTest,HardenedClusterTest,SentContainerdTest
