@@ -337,7 +337,12 @@ class UndoRestoreTest {
         says(kha.planUndoRestore(cluster).errors(), "have joined since", "first reset these hosts with");
         cluster = cluster.with(c -> c.kubernetes("1.36.3"));
         applied(kha.plan(cluster));
-        host(0).write("/etc/kubernetes/pki/sa.pub", "rotated");
+        // One master's key is damage, which the plan repairs. A rotation changes that of all masters.
+        host(0).write("/etc/kubernetes/pki/sa.pub", "damaged");
+        var repairing = kha.planUndoRestore(cluster);
+        lacks(repairing.errors(), "have changed since");
+        says(repairing.diff(), "write /etc/kubernetes/pki/sa.pub");
+        cluster.masters().forEach(master -> fleet.host(master.name()).write("/etc/kubernetes/pki/sa.pub", "rotated"));
         var errors = kha.planUndoRestore(cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(key('B')))))
                 .errors();
         says(
