@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Gives kubeadm's static pods the flags that repeat. Before v1beta4, kubeadm's configuration has one value for a flag. v1beta4 has
@@ -50,7 +51,7 @@ final class RepeatedFlags {
                     .put("op", "add")
                     .put("path", "/spec/containers/0/command/-")
                     .put("value", word));
-            patches.put(pod + "%flags-2~kha+json.yaml", added + "\n");
+            patches.put(pod + "%flags-2~kha+json.yaml", line(added));
         }
         return patches;
     }
@@ -63,7 +64,12 @@ final class RepeatedFlags {
                     .forEach((name, values) -> values.forEach(
                             all.withObjectProperty(component.name()).putArray(name)::add));
         }
-        return all.isEmpty() || Release.of(cluster).listsFlags() ? "" : COMMENT + all + "\n";
+        return all.isEmpty() || Release.of(cluster).listsFlags() ? "" : COMMENT + line(all);
+    }
+
+    /** JSON for a YAML parser, which takes two characters only if they are escaped. */
+    private static String line(JsonNode json) {
+        return json.toString().replace("\ufffe", "\\ufffe").replace("\uffff", "\\uffff") + "\n";
     }
 
     /** A component's flags in that comment. */

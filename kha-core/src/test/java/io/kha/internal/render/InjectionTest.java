@@ -74,10 +74,10 @@ class InjectionTest {
                     + " DualStack.address, DualStack.of, DualStack.podSubnet, DualStack.serviceSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
                     + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
                     + " ExistingEtcd.caFile, ExistingEtcd.certFile, ExistingEtcd.credentials, ExistingEtcd.endpoints, ExistingEtcd.keyFile,"
-                    + " Hardening.exempt, Hardening.podSecurity, Images.login, Images.mirror, Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
+                    + " Hardening.exempt, Hardening.podSecurity, Images.login, Images.mirror, Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir, Kubeadm.extraArg, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
                     + " Kubeadm.file, Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
                     + " Kubeadm.kubelet value,"
-                    + " Kubeadm.patches key, Kubeadm.patches value, Kubeadm.schedulerConfig, Nginx.image,"
+                    + " Kubeadm.patches key, Kubeadm.patches value, Kubeadm.schedulerConfig, Kubeadm.stopAccepting, Nginx.image,"
                     + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.issuer, Oidc.usernameClaim, Oidc.usernamePrefix,"
                     + " OperatingSystem.debianPackages, OperatingSystem.file, OperatingSystem.hosts key, OperatingSystem.hosts value,"
                     + " OperatingSystem.modules, OperatingSystem.packages, OperatingSystem.ports, OperatingSystem.repository, OperatingSystem.rhelPackages, OperatingSystem.services, OperatingSystem.sysctl key, OperatingSystem.sysctl value,"
@@ -106,6 +106,7 @@ class InjectionTest {
             Map.entry("Kubeadm.schedulerConfig", "the same"),
             Map.entry("Kubeadm.patches value", "the same"),
             Map.entry("Kubeadm.patches key", "it is refused unless kubeadm reads it: FilesDefinitionTest"),
+            Map.entry("Kubeadm.stopAccepting", "it is only compared with the values of flags: IssuerChangeTest"),
             Map.entry("Oidc.ca", "certificates, which are a file of their own"),
             Map.entry("Kubeadm.kubectlUsers", "the name of a user whom the host is asked for: KubectlUsersTest"),
             Map.entry(

@@ -91,6 +91,10 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
         if (method.getName().equals("manifest")) { // a subnet alone would be taken for a file's name
             arguments[1] = "text: " + text;
         }
+        if (method.getName().equals("extraArg")) { // the text is the second value of a repeated flag
+            arguments[1] = "some-flag";
+            arguments[2] = "plain";
+        }
         if (method.getName().equals("providerId")) {
             arguments[0] = Samples.W1.name();
         }

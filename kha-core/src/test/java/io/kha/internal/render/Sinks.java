@@ -129,9 +129,9 @@ final class Sinks {
                 : String.valueOf(node).contains(text);
     }
 
-    /** The folders of a pool and of the apiserver are named after the digest of their content. */
+    /** The folders of a pool, of the apiserver and of the patches are named after the digest of their content. */
     private static String undigested(String text) {
-        return text.replaceAll("/(pool|apiserver)-[0-9a-f]{12}", "/$1-digest");
+        return text.replaceAll("/(pool|apiserver|patches)-[0-9a-f]{12}", "/$1-digest");
     }
 
     private Object yaml(String text) {
