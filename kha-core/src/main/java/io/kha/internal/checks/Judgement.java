@@ -142,9 +142,9 @@ public record Judgement(Kind kind, String why) {
 
     /** The host at whose address a setting has a component listen, or which it advertises. A client's setting may well name a host. */
     public static Optional<Host> listener(String name, String value, List<Host> hosts) {
-        return hosts.stream()
-                .filter(host -> LISTENS.matcher(name).matches() && hasAddress(value, host))
-                .findFirst();
+        return LISTENS.matcher(name).matches()
+                ? hosts.stream().filter(host -> hasAddress(value, host)).findFirst()
+                : Optional.empty();
     }
 
     /** Whether a value has a host's address: alone, in a list or in a URL. */

@@ -14,6 +14,7 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -24,26 +25,26 @@ record KubeletOwnValues(Seen seen, Fleet fleet) {
     private static final String FIELD = "containerRuntimeEndpoint";
 
     List<Drift> drift() {
+        var flags = new NodeFiles(seen).flagSettings().values();
         return Stream.of(
-                        ofFlag("--hostname-override", this::otherName),
-                        ofFlag("--address", this::otherAddress),
-                        ofFlag(ENDPOINT, this::absentSocket),
-                        ofField())
+                        ofFlag(flags, "--hostname-override", this::otherName),
+                        ofFlag(flags, "--address", this::otherAddress),
+                        ofFlag(flags, ENDPOINT, this::absentSocket),
+                        ofField(flags))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Optional<Drift> ofFlag(String flag, Function<String, Optional<String>> fault) {
-        return Optional.ofNullable(new NodeFiles(seen).flagSettings().values().get(flag))
+    private Optional<Drift> ofFlag(Map<String, String> flags, String flag, Function<String, Optional<String>> fault) {
+        return Optional.ofNullable(flags.get(flag))
                 .flatMap(fault)
                 .map(why -> new Drift(NodeFile.FLAGS, Drift.Kind.BROKEN, "has " + flag + " with " + why, remedy(flag)));
     }
 
     /** The flag takes precedence over the field. */
-    private Optional<Drift> ofField() {
+    private Optional<Drift> ofField(Map<String, String> flags) {
         return Optional.of(asText(Documents.first(seen.text(NodeFile.CONFIG)).path(FIELD)))
-                .filter(it -> !it.isEmpty()
-                        && !new NodeFiles(seen).flagSettings().values().containsKey(ENDPOINT))
+                .filter(it -> !it.isEmpty() && !flags.containsKey(ENDPOINT))
                 .flatMap(this::absentSocket)
                 .map(why -> new Drift(
                         NodeFile.CONFIG,
