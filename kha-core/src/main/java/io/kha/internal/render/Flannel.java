@@ -91,7 +91,7 @@ public final class Flannel {
 
     /** The objects, in the order in which they are created. */
     private static List<Map<String, Object>> objects(Cluster cluster, Pods pods) {
-        var objects = YamlTrees.read(Templates.text("flannel.yaml"));
+        var objects = Templates.objects("flannel.yaml");
         var network = Yaml.json(network(cluster));
         var cni = Yaml.json(cni());
         objects.forEach(object -> {

@@ -58,7 +58,7 @@ public final class KubeRouter {
 
     /** The objects, in the order in which they are created. The DaemonSet is the last. */
     public static String manifest(Cluster cluster) {
-        var objects = YamlTrees.read(Templates.text("kube-router.yaml"));
+        var objects = Templates.objects("kube-router.yaml");
         var container = (ObjectNode) objects.getLast().requiredAt("/spec/template/spec/containers/0");
         var families = IpFamily.of(cluster);
         boolean v4 = !families.stream().allMatch(IpFamily::isV6);
@@ -93,7 +93,7 @@ public final class KubeRouter {
     /** The DaemonSet in the form that deletes the controller's rules from the nodes. */
     public static String cleanup(String image) {
         var daemonSet = (ObjectNode)
-                YamlTrees.read(Templates.text("kube-router-cleanup.yaml")).getFirst();
+                Templates.objects("kube-router-cleanup.yaml").getFirst();
         daemonSet.withObject("/spec/template/spec/initContainers/0").put("image", image);
         daemonSet.withObject("/spec/template/spec/containers/0").put("image", image);
         return Yaml.write(Yaml.tree(daemonSet));

@@ -27,13 +27,16 @@ import io.kha.internal.recipe.upgrade.RuntimeAccessSet;
 import io.kha.internal.step.Declaration;
 import io.kha.internal.step.InRestore;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Providers;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -79,27 +82,32 @@ public final class RestoreRecipe {
 
     /** What depends on the hosts is decided by {@link LeftWork}. */
     private void takeWhatIsNeeded() {
+        var dropped = new HashSet<String>();
         for (var step : all.stream().map(Placement::step).toList()) {
             var taken = Declaration.of(step.id()).restore();
             if (taken == InRestore.NEVER || (taken == InRestore.AFTER_SWAP && restore.swaps())) {
-                drop(step.id());
+                dropped.add(step.id());
             } else if (taken == InRestore.DATA_UNKNOWN
                     || (taken == InRestore.WITHOUT_BACKUP && restore.backup().isPresent())) {
                 change(step.id(), RestoreRecipe::nowhere);
             }
         }
+        drop(dropped);
     }
 
-    private void drop(String id) {
-        all.replaceAll(p -> new Placement(
-                p.step(),
-                p.where(),
-                p.after().stream().filter(other -> !other.equals(id)).collect(Collectors.toSet()),
-                p.rolling(),
-                p.gate()));
-        var rest = Recipe.of(all).without(id);
+    private void drop(Set<String> ids) {
+        var kept = all.stream()
+                .filter(p -> !ids.contains(p.step().id()))
+                .map(p -> new Placement(
+                        p.step(),
+                        p.where(),
+                        p.after().stream().filter(id -> !ids.contains(id)).collect(Collectors.toSet()),
+                        p.rolling(),
+                        p.gate()))
+                .toList();
+        var rest = Providers.standardSteps().without(kept, ids, all);
         all.clear();
-        all.addAll(rest.placements());
+        all.addAll(rest);
     }
 
     /** The standard steps that work differently in a restore. */

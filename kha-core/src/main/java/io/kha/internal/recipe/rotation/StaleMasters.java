@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.rotation;
 
 import io.kha.Diagnostic;
+import io.kha.Host;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.state.Roles;
@@ -17,6 +18,8 @@ import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Masters that were removed before or during a rotation and have come back after its end. Only an outdated definition still names them. */
 public final class StaleMasters {
@@ -35,11 +38,13 @@ public final class StaleMasters {
                 .filter(Roles::isMaster)
                 .toList();
         var ended = masters.stream().filter(it -> RotationNote.of(it).isEmpty()).toList();
+        var outdated = RotationRecipe.ALL.stream()
+                .filter(key -> !key.files(fleet.cluster()).isEmpty())
+                .flatMap(key -> trustingDropped(key, masters))
+                .toList();
         return masters.stream()
-                .filter(master -> ended.stream().anyMatch(other -> isBehind(master, other))
-                        || RotationRecipe.ALL.stream()
-                                .filter(key -> !key.files(fleet.cluster()).isEmpty())
-                                .anyMatch(key -> trustsDropped(key, master, masters)))
+                .filter(master -> outdated.contains(master.host())
+                        || ended.stream().anyMatch(other -> isBehind(master, other)))
                 .map(master -> master.host().name())
                 .toList();
     }
@@ -54,14 +59,20 @@ public final class StaleMasters {
      * Neither keys nor a majority tell which side is outdated. But a rotation needs all masters, so an apply has removed this one, and
      * only the others have that apply in their history.
      */
-    private static boolean trustsDropped(RotatedKey key, Seen master, List<Seen> masters) {
-        return RotatedKey.blocks(master.text(key.trusted()))
-                .anyMatch(block -> masters.stream()
-                        .filter(other -> !key.knownTo(other).isEmpty()
-                                && !key.knownTo(other).contains(block))
-                        .anyMatch(other -> masters.stream()
-                                .filter(holder -> key.knownTo(holder).contains(block))
-                                .allMatch(holder -> revision(holder) < revision(other))));
+    private static Stream<Host> trustingDropped(RotatedKey key, List<Seen> masters) {
+        record Trust(Seen master, List<String> blocks) {}
+        var all = masters.stream()
+                .map(master -> new Trust(master, key.knownTo(master)))
+                .filter(it -> !it.blocks().isEmpty())
+                .toList();
+        Predicate<String> dropped = block -> all.stream()
+                .filter(other -> !other.blocks().contains(block))
+                .anyMatch(other -> all.stream()
+                        .filter(holder -> holder.blocks().contains(block))
+                        .allMatch(holder -> revision(holder.master()) < revision(other.master())));
+        return masters.stream()
+                .filter(master -> RotatedKey.blocks(master.text(key.trusted())).anyMatch(dropped))
+                .map(Seen::host);
     }
 
     private static int revision(Seen master) {
