@@ -34,7 +34,10 @@ has_run() { # CLASS[#METHOD]
 }
 
 # The tests that could not run on this machine, as "TEST: WHY".
-skipped() { results | awk -F'\t' '$1 == "skipped" && $3 != "slow" { print $2 ": " $3 }' | sort -u; }
+skipped() { results | awk -F'\t' '$1 == "skipped" && $3 != "slow" && $3 != "not its turn" { print $2 ": " $3 }' | sort -u; }
+
+# The long scenarios that this run has left to others, a line for each case.
+other_turns() { results | awk -F'\t' '$3 == "not its turn" { print $2 }' | sort; }
 
 # Counts such lines for each reason, the most frequent first.
 by_reason() { sed 's/^[^:]*: //' | sort | uniq -c | sort -srn | cut -c3-120; }

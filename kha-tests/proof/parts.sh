@@ -178,6 +178,7 @@ each_part() {
   "$1" fleet-lab 4 "kha inside Temporal, with a real cluster" real_fleet
   "$1" service 4 "the example service plans in one JVM, gets SIGTERM during a drain in another, and finishes in a third" with_service hosts MASTERS=1 WORKERS=1 newest ServiceOnHostsTest
 
+  "$1" long-scenarios 40 "simulated: all the long scenarios, of which bin/test --all runs a quarter" simulated '*Test' -Dgroups=long
   "$1" seeds 25 "simulated: 10,000 schedules of faults" simulated SeedsTest -Dkha.seeds=10000
   "$1" races 9 "simulated: 5,000 races of controllers" simulated RacesTest -Dkha.races=5000
   "$1" walks 9 "simulated: 200 walks of two clusters on shared hosts" simulated WalkTest -Dkha.walks=200
