@@ -13,6 +13,7 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Fleet;
+import io.kha.internal.step.ParseCache;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
@@ -68,8 +69,13 @@ public record CaExpiry(Map<CaFiles, X509Certificate> signers, Fleet fleet) {
     /** A master signs with the first certificate of a bundle. */
     private static Stream<X509Certificate> signers(CaFiles ca, Fleet fleet) {
         return fleet.answering(fleet.cluster().masters()).stream()
-                .map(master -> Known.orElse(() -> fleet.advisory().seen(master).get(read(ca)), ""))
-                .flatMap(pem -> CertificateText.readable(pem).stream().limit(1));
+                .map(fleet.advisory()::seen)
+                .map(seen -> ParseCache.get(
+                        seen,
+                        List.of(CaExpiry.class, seen.host(), ca),
+                        Known.orElse(() -> seen.get(read(ca)), ""),
+                        CertificateText::readable))
+                .flatMap(bundle -> bundle.stream().limit(1));
     }
 
     /** Refuses a plan while a CA has expired. */

@@ -33,6 +33,10 @@ record TokenHistory(List<Apply> applies) {
     }
 
     static TokenHistory of(Fleet fleet) {
+        return fleet.advisory().cached(TokenHistory.class, () -> parsed(fleet));
+    }
+
+    private static TokenHistory parsed(Fleet fleet) {
         return new TokenHistory(History.of(fleet).entries().stream()
                 .flatMap(entry -> YamlTrees.ifReadable(entry.definition()).stream()
                         .map(definition -> new Apply(entry, definition.path("kubeadm"))))
