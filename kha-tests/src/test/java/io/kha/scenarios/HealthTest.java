@@ -21,11 +21,15 @@ import io.kha.Metrics;
 import io.kha.Report;
 import io.kha.SnapshotTimer;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +104,39 @@ class HealthTest {
         var blind = is(INIT, "state UNKNOWN: kha could not ask the API");
         says(blind.toJson(), "\"failuresTolerated\" : null");
         assertFalse(Metrics.of(blind).toString().contains("kha_down"));
+    }
+
+    @Test
+    void aSlowProbeIsNoFailedMember() {
+        var late = new CommandAnswer(1, "", "127.0.0.1:2379 is unhealthy: context deadline exceeded");
+        var killed = new CommandAnswer(CommandAnswer.NO_TIME, "", "");
+        var once = new HashSet<String>();
+        probesGive(late, once::add);
+        assertEquals(List.of(), kha.verify(INIT).findings());
+
+        probesGive(late, "h3"::equals);
+        says(kha.verify(INIT), ONE_DEAD);
+        probesGive(late, host -> !host.equals("h1"));
+        says(kha.verify(INIT), "state UNKNOWN: 1 of 3 etcd members are known to work", "did not answer in time");
+        probesGive(late, _ -> true, "--raw=/readyz"); // only kha's own request proves the quorum
+        says(kha.verify(INIT), "state UNKNOWN: 0 of 3 etcd members are known to work");
+        probesGive(killed, "h3"::equals);
+        says(kha.verify(INIT), "state UNKNOWN: 2 of 3 etcd members are known to work", "timed out or was killed");
+
+        Stream.of("h2", "h3").forEach(it -> fleet.crash(fleet.host(it)));
+        probesGive(late, _ -> true);
+        says(kha.verify(INIT), "API DOWN: etcd has no quorum");
+    }
+
+    private void probesGive(CommandAnswer given, Predicate<String> hosts, String... others) {
+        var probes = Stream.concat(Stream.of("etcd-health"), Stream.of(others)).toList();
+        kha.close();
+        kha = AlteredAnswers.kha(
+                fleet,
+                (host, read, answer) ->
+                        read instanceof Read.Command it && it.argv().stream().anyMatch(probes::contains) && hosts.test(host)
+                                ? given
+                                : answer);
     }
 
     @Test

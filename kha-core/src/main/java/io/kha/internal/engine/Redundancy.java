@@ -262,7 +262,10 @@ final class Redundancy {
         return instances.getOrDefault(component, Map.of());
     }
 
-    /** Whether each voter works, by its name, or its URL in an existing etcd. */
+    /**
+     * Whether each voter works, by its name, or its URL in an existing etcd. If too many seem to have failed for a quorum that is proven,
+     * some of them work, and it is unknown which.
+     */
     private Map<String, Optional<Boolean>> voters() {
         var voters = new HashMap<String, Optional<Boolean>>();
         for (var member : Verdict.voters(status)) {
@@ -272,6 +275,11 @@ final class Redundancy {
         }
         for (var url : cluster.etcd().existing().map(it -> it.endpoints()).orElse(List.of())) {
             voters.put(url, Optional.ofNullable(told(Leader.ETCD).get(url)));
+        }
+        var failed = Optional.of(false);
+        if ((serves() || voters.containsValue(Optional.of(true)))
+                && 2 * Collections.frequency(voters.values(), failed) >= voters.size()) {
+            voters.replaceAll((_, works) -> works.filter(it -> it));
         }
         return voters;
     }

@@ -11,6 +11,7 @@ import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StatusPart;
 import io.kha.internal.step.StatusValues;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Makes the reads of all parts of a status at once, then lets each part add its values. A part that fails does not stop the others. */
 final class StatusReader {
@@ -57,8 +59,21 @@ final class StatusReader {
         wanted.keySet().removeAll(off);
         survey.read(wanted);
         var fleet = new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, at);
+        readAgain(survey, fleet);
         readFurther(survey, fleet);
         return status(fleet, facts);
+    }
+
+    /** Repeats the reads that the parts doubt. The first time, they have competed with all other reads of their host. */
+    void readAgain(Survey survey, Fleet fleet) throws InterruptedException {
+        var wanted = new LinkedHashMap<Host, List<Read<?>>>();
+        for (var each : placed) {
+            for (var host : fleet.answering(each.hosts())) {
+                wanted.merge(host, orNone(() -> each.part().doubted(fleet.seen(host), fleet), List.of()), Lists::concat);
+            }
+        }
+        wanted.values().removeIf(List::isEmpty);
+        survey.read(wanted);
     }
 
     void readFurther(Survey survey, Fleet fleet) throws InterruptedException {
@@ -67,18 +82,17 @@ final class StatusReader {
             survey.read(Map.of(Fleet.API, List.of(otherEndpoint.get().probe())));
         }
         for (var each : placed) {
-            var wanted = further(each.part(), fleet);
-            if (!wanted.isEmpty()) {
-                survey.read(wanted);
+            if (each.part() instanceof AsksFurther asking) {
+                survey.read(orNone(() -> asking.furtherReads(fleet), Map.of()));
             }
         }
     }
 
-    private static Map<Host, List<Read<?>>> further(StatusPart part, Fleet fleet) {
+    private static <T> T orNone(Supplier<T> reads, T none) {
         try {
-            return part instanceof AsksFurther asking ? asking.furtherReads(fleet) : Map.of();
+            return reads.get();
         } catch (RuntimeException _) {
-            return Map.of(); // the part meets the same when it adds its values, and the status tells of it then
+            return none; // the part meets the same when it adds its values, and the status tells of it then
         }
     }
 

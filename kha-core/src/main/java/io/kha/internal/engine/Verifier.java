@@ -74,6 +74,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         status.addReads(wanted);
         survey.read(wanted);
         var fleet = new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, now);
+        status.readAgain(survey, fleet);
         addSilent(wanted.keySet(), findings);
         var renamed = new LinkedHashMap<Host, List<Read<?>>>();
         fleet.cluster().masters().forEach(master -> renamed.put(master, facts.unaskedUnderKeptNames(master)));

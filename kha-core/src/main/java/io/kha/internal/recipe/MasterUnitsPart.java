@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Leader;
 import io.kha.internal.recipe.base.CommandOutput;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.binaries.UnitHealth;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.certificates.StaleProcesses;
@@ -13,7 +12,6 @@ import io.kha.internal.recipe.endpoint.VipCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.releases.Release;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Fleet;
@@ -21,7 +19,6 @@ import io.kha.internal.step.HealthPart;
 import io.kha.internal.step.Scope;
 import io.kha.internal.step.StatusValues;
 import io.kha.step.Seen;
-import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,7 +35,7 @@ final class MasterUnitsPart implements HealthPart {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(List.of(Roles.KUBELET, readiness(scope.host(), scope.cluster())));
+        var reads = new ArrayList<Read<?>>(List.of(Roles.KUBELET, Apiservers.readiness(scope.host(), scope.cluster())));
         reads.addAll(StaleProcesses.reads(scope));
         reads.addAll(UsedMembers.reads(scope));
         reads.addAll(Providers.reads(scope.cluster()));
@@ -58,11 +55,17 @@ final class MasterUnitsPart implements HealthPart {
         return units;
     }
 
-    /** An API that kha cannot reach may still serve, for example where sshd forbids tunnels. */
-    private static Read.Command readiness(Host master, Cluster cluster) {
-        var path = Release.of(cluster).previous().readiness();
-        var argv = Apiservers.get(Kubeconfig.ADMIN, Names.apiserver(master, cluster), path);
-        return Read.passing(argv.toArray(String[]::new));
+    @Override
+    public List<Read<?>> doubted(Seen seen, Fleet fleet) {
+        var read = Apiservers.readiness(seen.host(), fleet.cluster());
+        return isAsked(seen, fleet) && !seen.get(read).ok() ? List.of(read) : List.of();
+    }
+
+    /** Whether the master has to tell of its apiserver, because the API does not. */
+    private static boolean isAsked(Seen seen, Fleet fleet) {
+        return !fleet.answers(Fleet.API)
+                && (seen.get(Apiservers.readiness(seen.host(), fleet.cluster())).ok()
+                        || seen.get(Roles.KUBELET).exists());
     }
 
     @Override
@@ -86,16 +89,15 @@ final class MasterUnitsPart implements HealthPart {
                 status.instance(UNLISTED, name, false);
             }
         }
-        var answer = seen.get(readiness(seen.host(), cluster));
+        var answer = seen.get(Apiservers.readiness(seen.host(), cluster));
         if (answer.ok()) {
             status.instance(SERVES, name, true);
         }
-        if (!fleet.answers(Fleet.API) && (answer.ok() || seen.get(Roles.KUBELET).exists())) {
-            // Without kubectl or a login that works, the answer says nothing of the apiserver.
-            if (answer.exit() != CommandAnswer.NO_PROGRAM
-                    && Stream.of("must be logged in", Kubeconfig.ADMIN).noneMatch(answer.err()::contains)) {
-                status.instance(APISERVER, name, answer.ok());
-            }
+        // Unless kubectl has run to its end with a login that works, the answer says nothing of the apiserver.
+        if (isAsked(seen, fleet)
+                && CommandOutput.whyUnanswered(answer).isEmpty()
+                && Stream.of("must be logged in", Kubeconfig.ADMIN).noneMatch(answer.err()::contains)) {
+            status.instance(APISERVER, name, answer.ok());
         }
         if (KubeadmRenewed.masters(cluster).contains(seen.host())
                 && !seen.get(StaleProcesses.READ).ok()) {

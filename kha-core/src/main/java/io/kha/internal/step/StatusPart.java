@@ -18,6 +18,11 @@ public interface StatusPart {
     /** The reads on one of these hosts. Nothing else can be read in {@link #add}. */
     List<Read<?>> reads(Scope scope);
 
+    /** The reads to repeat once, because their answers show a failure that a slow host or a restart would explain too. */
+    default List<Read<?>> doubted(Seen seen, Fleet fleet) {
+        return List.of();
+    }
+
     /** Whether the part finds leaders. {@link io.kha.Kha#verify} uses such parts too, because its report names the leaders. */
     default boolean findsLeaders() {
         return false;

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.Cluster;
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.internal.model.Verdict;
 import io.kha.internal.recipe.base.NamedCheck;
@@ -88,6 +89,7 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
         var alarms = new EtcdAlarms();
         var unhealthy = new LinkedHashMap<String, String>();
         var members = new ArrayList<>(joined(fleet));
+        var unread = UnknownMembers.of(fleet);
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             if (!members.contains(host)) {
                 findings.add(
@@ -121,7 +123,7 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
             var status = EtcdStatus.of(seen.get(member.statusRead()));
             alarms.add(member, status);
             if (!health.ok() && !EtcdHealth.corrupt(health)) {
-                unhealthy.put(host.name(), EtcdHealth.cause(health));
+                unhealthy.put(host.name(), unread.getOrDefault(host.name(), EtcdHealth.cause(health)));
                 continue;
             }
             healthy++;
@@ -142,7 +144,7 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
             for (var stranger : EtcdPart.ofUnread(host, fleet).entrySet()) {
                 if (seen.get(stranger.getValue()).ok()) {
                     healthyUnread++;
-                } else if (strangers.containsValue(stranger.getKey())) {
+                } else if (strangers.containsValue(stranger.getKey()) && !unread.containsKey(stranger.getKey())) {
                     var what =
                             "etcd's member " + stranger.getKey() + " is not healthy, and still counts for the quorum";
                     var remove =
@@ -156,7 +158,10 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
                     findings.add(error(fleet, "", what, Remedies.of("start it").or(remove)));
                 }
             }
-            if (status.leader().isEmpty()) {
+            if (status.member().isEmpty()) {
+                findings.add(unread(host.name(), "the etcd member is healthy, but its status could not be read"));
+                kinds.put(findings.getLast(), Kind.UNREAD);
+            } else if (status.leader().isEmpty()) {
                 findings.add(Retry.first(error(
                         host.name(),
                         "the etcd member reports no leader",
@@ -165,8 +170,14 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
                 leaders.add(status.leader());
             }
         }
-        if (healthy > 0 || otherData) { // otherwise the lost quorum tells of them
+        boolean uncounted = !unread.isEmpty() && (2 * unread.size() > members.size() || UnknownMembers.hasQuorum(fleet));
+        if (healthy > 0 || otherData || uncounted) { // otherwise the lost quorum tells of them
             findings.addAll(0, dataless);
+            unhealthy.keySet().removeAll(unread.keySet());
+            unread.forEach((name, why) -> {
+                findings.add(unread(name, "the etcd member's health is unknown: " + why));
+                kinds.put(findings.getLast(), Kind.UNREAD);
+            });
             unhealthy.forEach((host, cause) -> findings.add(unhealthy(host, cause, fleet)));
         }
         if (leaders.size() > 1) {
@@ -179,9 +190,10 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
         var classified = new ArrayList<Finding>();
         for (var finding : findings) {
             var it = new Finding(finding, kinds.getOrDefault(finding, Kind.NONE));
-            classified.add(it.is(Kind.DIFFERS) ? it : ranked(it, unhealthy.containsKey(finding.host()), fleet));
+            boolean noCause = it.is(Kind.DIFFERS) || it.is(Kind.UNREAD);
+            classified.add(noCause ? it : ranked(it, unhealthy.containsKey(finding.host()), fleet));
         }
-        if (healthy > 0 || !otherData) {
+        if (!uncounted && (healthy > 0 || !otherData)) {
             var silent = Repairs.away(members, fleet);
             // While etcd works, a report tells this together with the silence that is its only cause.
             var host = healthy > 0 && !silent.isEmpty() && healthy + silent.size() == members.size()
@@ -204,6 +216,11 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
                     .ifPresent(classified::add);
         }
         return List.copyOf(classified);
+    }
+
+    private Diagnostic unread(String host, String what) {
+        var remedy = "verify again; if the error stays, check the host's load, and read the member's log there";
+        return Retry.first(error(host, what, remedy)).withCode(ErrorCode.UNREADABLE_STATE);
     }
 
     private Diagnostic unhealthy(String host, String cause, Fleet fleet) {

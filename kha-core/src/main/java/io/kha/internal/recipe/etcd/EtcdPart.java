@@ -19,7 +19,6 @@ import io.kha.internal.step.StatusPart;
 import io.kha.internal.step.StatusValues;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
-import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -39,6 +38,18 @@ public final class EtcdPart implements StatusPart, AsksFurther {
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
         return Lists.with(member.reads(), member.membersRead(), member.healthRead(), member.statusRead());
+    }
+
+    @Override
+    public List<Read<?>> doubted(Seen seen, Fleet fleet) {
+        var member = EtcdMember.of(seen.host(), fleet);
+        if (member.healthy(seen)) {
+            return status(seen.host(), fleet).leader().isEmpty() ? List.of(member.statusRead()) : List.of();
+        }
+        // The script that looks for a static pod also finds none if the runtime does not answer.
+        return fleet.cluster().etcd().isStacked() || member.runs(seen)
+                ? List.of(member.membersRead(), member.healthRead(), member.statusRead())
+                : List.of();
     }
 
     @Override
@@ -104,14 +115,16 @@ public final class EtcdPart implements StatusPart, AsksFurther {
                 status.leads(Leader.ETCD, leader, null).member(leader).leader = Optional.of(true);
             }
         }
-        if (noneRuns(fleet)) {
+        var unknown = UnknownMembers.of(fleet);
+        if (unknown.isEmpty() && noneRuns(fleet)) {
             status.nobodyLeads(Leader.ETCD, "no member runs");
         }
-        if (member.healthy(seen) || !member.mayServe(seen)) {
-            own.healthy = Optional.of(member.healthy(seen));
-        }
-        ofUnread(seen.host(), fleet).forEach((name, read) -> {
-            if (seen.get(read).exit() != CommandAnswer.NO_TIME) {
+        var probes = new LinkedHashMap<>(ofUnread(seen.host(), fleet));
+        probes.put(seen.host().name(), member.healthRead());
+        probes.forEach((name, read) -> {
+            if (unknown.containsKey(name)) {
+                status.unknown(name + ": the etcd member's health is unknown: " + unknown.get(name));
+            } else {
                 status.member(name).healthy = Optional.of(seen.get(read).ok());
             }
         });

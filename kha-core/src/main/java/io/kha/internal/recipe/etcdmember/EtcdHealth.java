@@ -23,6 +23,8 @@ import java.util.regex.Pattern;
 public final class EtcdHealth {
     private static final String DESCRIPTION = "desc = ";
     private static final Pattern NO_CREDENTIALS = Pattern.compile("open \\S+\\.(crt|key): no such file");
+    private static final Pattern DEADLINE = Pattern.compile("deadline exceeded|timed out");
+    private static final Pattern REJECTED = Pattern.compile("connection refused|no route to host|tls: |x509: ");
     private static final Pattern CORRUPT = Pattern.compile(" is unhealthy: .*Active Alarm\\(s\\):.* CORRUPT");
 
     /**
@@ -83,8 +85,16 @@ public final class EtcdHealth {
 
     /** Whether the script {@code etcd-pod} has found no process to ask, or etcdctl no credentials to ask it with. */
     static boolean wasNotAsked(CommandAnswer health) {
-        return health.err().contains("the static pod of etcd does not run")
-                || NO_CREDENTIALS.matcher(health.err()).find();
+        return hasNoPod(health) || NO_CREDENTIALS.matcher(health.err()).find();
+    }
+
+    static boolean hasNoPod(CommandAnswer health) {
+        return health.err().contains("the static pod of etcd does not run");
+    }
+
+    /** Whether etcdctl has given up after its five seconds, and knows no cause. The member hangs, has no quorum, or is only slow. */
+    public static boolean isLate(CommandAnswer health) {
+        return DEADLINE.matcher(health.err()).find() && !REJECTED.matcher(health.err()).find();
     }
 
     /** Whether etcd reports members with different data. */

@@ -429,8 +429,15 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
 
     /** Whether the member takes part in a quorum, or may do so because it timed out, or runs and could not be asked. */
     public boolean mayServe(Seen seen) {
-        var exit = seen.get(healthRead()).exit();
-        return exit == 0 || exit == CommandAnswer.NO_TIME || exit == CommandAnswer.NO_PROGRAM && runs(seen);
+        var health = seen.get(healthRead());
+        return health.ok()
+                || health.exit() == CommandAnswer.NO_TIME
+                || (CommandOutput.whyUnanswered(health).isPresent() && mayRun(seen));
+    }
+
+    /** Whether nothing shows that the member is stopped. Of a static pod, only the probe tells. */
+    public boolean mayRun(Seen seen) {
+        return cluster.etcd().isStacked() ? !EtcdHealth.hasNoPod(seen.get(healthRead())) : runs(seen);
     }
 
     /** Whether the member answered that it takes part in a quorum. */

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.foreign;
 
 import io.kha.Cluster;
 import io.kha.Diagnostic;
+import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.IdentityCheck;
@@ -21,7 +22,8 @@ public final class ExistingEtcdReached extends NamedCheck implements NeedsContro
         var cluster = fleet.cluster();
         var findings = new LinkedHashSet<Diagnostic>();
         for (var master : fleet.answering(List.copyOf(hosts(cluster)))) {
-            var answers = EtcdAnswers.of(fleet.seen(master), cluster);
+            var answer = CommandOutput.inTime(fleet.seen(master), EtcdAnswers.read(cluster));
+            var answers = EtcdAnswers.of(answer, cluster.etcd().existing().orElseThrow().endpoints());
             if (!answers.silent().isEmpty()) {
                 findings.add(error(
                         master.name(), "these etcd members do not answer: " + answers.failures(), EtcdDataOurs.REACH));

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.state;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Kubeconfig;
@@ -19,6 +20,16 @@ public final class Apiservers {
     public static final Read.File MANIFEST = Apiservers.manifest("kube-apiserver");
 
     private Apiservers() {}
+
+    /** Whether an apiserver has said that it is ready, on its host or to kha. Its check reads from etcd, so that proves a quorum. */
+    public static boolean anyIsReady(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var path = Release.of(cluster).readiness();
+        return cluster.masters().stream()
+                .anyMatch(it -> Known.orElse(() -> fleet.seen(it).get(readiness(it, cluster)).ok(), false)
+                        || Known.orElse(
+                                () -> fleet.seen(Fleet.API).api(Names.apiserver(it, cluster) + path).found(), false));
+    }
 
     public static Read.File manifest(String program) {
         return Read.text("/etc/kubernetes/manifests/" + program + ".yaml");
@@ -40,7 +51,8 @@ public final class Apiservers {
                 : List.of(readiness(master, cluster));
     }
 
-    private static Read.Command readiness(Host master, Cluster cluster) {
+    /** Asks an apiserver on its own host. It may be ready although kha cannot reach it, for example where sshd forbids tunnels. */
+    public static Read.Command readiness(Host master, Cluster cluster) {
         return Read.passing(askReady(master, cluster).toArray(String[]::new));
     }
 
