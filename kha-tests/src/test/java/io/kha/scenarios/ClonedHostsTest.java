@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.kha.ContainerRuntime;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
@@ -14,6 +15,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.ContainerSpec;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +103,31 @@ class ClonedHostsTest extends WithSeededHosts {
     void anEtcdHostsCloneIsWiped() {
         running(c -> c.etcd(Etcd.external().members(m2)));
         copyFiles("m2");
+        isWipedAsCloneOfMember();
+    }
+
+    @Test
+    void theCloneOfAnEtcdHostWithAContainerIsWiped() {
+        running(c -> c.kubernetes("1.23.17")
+                .runtime(ContainerRuntime.docker())
+                .etcd(Etcd.external().members(m2)));
+        copyFiles("m2");
+        var clone = fleet.host("m3");
+        clone.install("docker.io", "*");
+        clone.install("docker-cli", "*");
+        clone.start("docker.service");
+        var containers = HostParts.of(fleet.host("m2")).containers;
+        var state = containers.state("kha-etcd");
+        HostParts.of(clone)
+                .containers
+                .run(new ContainerSpec(
+                        "kha-etcd", containers.image("kha-etcd"), state.command(), Map.of(), state.labels()));
+        isWipedAsCloneOfMember();
+        assertEquals(List.of(), HostParts.of(clone).containers.names());
+        assertEquals(state, containers.state("kha-etcd"));
+    }
+
+    private void isWipedAsCloneOfMember() {
         var next = cluster.with(c -> c.addWorkers(m3));
         says(kha.plan(next).errors(), "the host is a clone of the etcd member m2", "planHostReset(cluster, \"m3\")");
 

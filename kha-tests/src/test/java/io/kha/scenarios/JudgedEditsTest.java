@@ -6,13 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
+import io.kha.ContainerRuntime;
 import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Kubeadm.Component;
+import io.kha.Programs;
+import io.kha.Rotation;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.ContainerSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -216,13 +222,44 @@ class JudgedEditsTest {
             var before = host.text(EtcdUnit.ENVIRONMENT);
             host.write(EtcdUnit.ENVIRONMENT, before + "# ETCD_FORCE_NEW_CLUSTER=true\n");
             assertFalse(operator.findings().toString().contains("drops all other members"));
-            host.write(EtcdUnit.ENVIRONMENT, before + "ETCD_FORCE_NEW_CLUSTER=true\n");
+            host.write(EtcdUnit.ENVIRONMENT, before + "ETCD_FORCE_NEW_CLUSTER = true\n");
             says(operator.findings().stream().filter(Diagnostic::isError).toList(), "drops all other members");
 
             var grown = external.with(c -> c.etcd(Etcd.external("m1", "m2", "m3", "w1")));
             says(operator.kha.plan(grown).errors(), "drops all other members");
+            var restarted = external.with(c -> c.etcd(Etcd.external().extraArgs(Map.of("snapshot-count", "500"))));
+            says(operator.kha.plan(restarted).errors(), "drops all other members");
             host.write(EtcdUnit.ENVIRONMENT, before);
             assertEquals(List.of(), operator.kha.plan(grown).errors());
+        }
+    }
+
+    @Test
+    void aContainerThatForcesANewClusterIsAnError_untilItIsRecreated() {
+        var docker = Definition.parse(FirstRemedy.YAML.replace("{stacked: true}", "{}"))
+                .with(c -> c.kubernetes("1.23.17")
+                        .runtime(ContainerRuntime.docker())
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        try (var operator = new FirstRemedy(Built.fleet(docker), docker)) {
+            var kha = operator.kha;
+            var containers = HostParts.of(operator.fleet.host("m2")).containers;
+            var before = containers.state("kha-etcd");
+            containers.run(new ContainerSpec(
+                    "kha-etcd",
+                    containers.image("kha-etcd"),
+                    Lists.with(before.command(), "--force-new-cluster"),
+                    containers.launches().get("kha-etcd").mounts(),
+                    before.labels()));
+            var error = "the container kha-etcd has --force-new-cluster";
+            says(operator.findings().stream().filter(Diagnostic::isError).toList(), error);
+            var grown = docker.with(c -> c.etcd(Etcd.external("m1", "m2", "m3", "w1")));
+            says(kha.plan(grown).errors(), error);
+            var rotation = kha.planRotation(docker, Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA);
+            says(rotation.errors(), "docker stop kha-etcd");
+
+            containers.stop("kha-etcd");
+            kha.apply(confirmed(kha.plan(docker))).orThrow();
+            assertEquals(before, containers.state("kha-etcd"));
         }
     }
 

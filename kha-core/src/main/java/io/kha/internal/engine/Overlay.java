@@ -107,7 +107,9 @@ final class Overlay {
                 map.put(read, new ImageList(true, names));
             }
             case Op.RunContainer(var spec) ->
-                map.put(new Read.Container(spec.name()), new ContainerState(true, true, spec.labels()));
+                map.put(
+                        new Read.Container(spec.name()),
+                        new ContainerState(true, true, spec.labels(), spec.command(), List.of()));
             case Op.Exec e -> {
                 CommandNote.of(e, CommandNote.Wipe.class).ifPresent(wipe -> {
                     map.putAll(wipe.answers(Lists.concat(facts.asked(host), map.keySet())));

@@ -191,7 +191,9 @@ final class ReadDigests {
                 yield c.exit() + " " + (passing ? "" : c.out());
             }
             case ImageList i -> i.answers() + " " + new TreeSet<>(i.names());
-            case ContainerState c -> c.exists() + " " + c.running() + " " + new TreeMap<>(c.labels());
+            case ContainerState c ->
+                c.exists() + " " + c.running() + " " + new TreeMap<>(c.labels())
+                        + String.join(" ", Lists.concat(c.command(), c.environment()));
             case ApiAnswer a -> a.status() + " " + lasting(a.body());
             case null, default -> String.valueOf(answer);
         };

@@ -3,6 +3,7 @@ package io.kha.internal.shell;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.Lists;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
@@ -85,17 +86,19 @@ final class SoftwareAnswers {
         return exit == CommandAnswer.NO_PROGRAM || exit == 1 && none ? ContainerState.ABSENT : null;
     }
 
-    /** One line of docker inspect: name, whether it runs, labels. */
+    /** One line of docker inspect: name, whether it runs, labels, program, arguments, variables. */
     private void addContainer(String line) {
         try (var values = JsonTrees.JSON.readerFor(JsonNode.class).<JsonNode>readValues(line)) {
             List<JsonNode> v = values.readAll();
-            if (v.size() == 3) {
+            if (v.size() == 6) {
                 var labels = new HashMap<String, String>();
                 v.get(2).properties().forEach(l -> labels.put(l.getKey(), asText(l.getValue())));
                 String name = asText(v.get(0));
+                var command = Lists.concat(List.of(asText(v.get(3))), JsonTrees.texts(v.get(4)));
                 containers.put(
                         name.startsWith("/") ? name.substring(1) : name,
-                        new ContainerState(true, v.get(1).asBoolean(false), labels));
+                        new ContainerState(
+                                true, v.get(1).asBoolean(false), labels, command, JsonTrees.texts(v.get(5))));
             }
         } catch (JacksonException _) {
             return; // not a line of ours: the container stays unknown

@@ -217,7 +217,7 @@ installed() {
 # names
 containers() {
     ask containers within docker container inspect \
-        --format '{{json .Name}} {{.State.Running}} {{json .Config.Labels}}' -- "$@"
+        --format '{{json .Name}} {{.State.Running}} {{json .Config.Labels}} {{json .Path}} {{json .Args}} {{json .Config.Env}}' -- "$@"
 }
 
 # index, seconds, program and arguments: leaves exit status, output and error output in files

@@ -211,7 +211,8 @@ final class GivenHost {
                 .forEach(l -> labels.put(l.getKey(), l.getValue().asString()));
         values.put(
                 new Read.Container(name),
-                new ContainerState(true, node.path("running").asBoolean(true), labels));
+                new ContainerState(
+                        true, node.path("running").asBoolean(true), labels, was.command(), was.environment()));
     }
 
     private static boolean matches(String pattern, Read.Command command) {

@@ -107,8 +107,12 @@ class AnswersTest {
     @Test
     void containers_and_images() {
         var etcd = new Read.Container("etcd");
+        var bare = new Read.Container("bare");
         var none = new Read.Container("none");
-        said("containers", "\"/etcd\" true {\"io.kha.config\":\"aa\",\"b\":\"c d\"}");
+        said(
+                "containers",
+                "\"/etcd\" true {\"io.kha.config\":\"aa\",\"b\":\"c d\"} \"etcd\" [\"--name=a\"] [\"A=b c\"]",
+                "\"/bare\" false null \"nginx\" [] null");
         said("containers-exit 1", "Error: No such container: none");
         said("images-docker", "kha/etcd:3.5", "<none>:<none>");
         said("images-docker-exit 0");
@@ -116,12 +120,14 @@ class AnswersTest {
         said("images-containerd-exit 1", "ctr: failed to dial \"/run/containerd/containerd.sock\"");
         var docker = new Read.Images(Engine.DOCKER);
         var containerd = new Read.Images(Engine.CONTAINERD);
+        var labels = Map.of("io.kha.config", "aa", "b", "c d");
         assertEquals(
                 Map.of(
-                        etcd, new ContainerState(true, true, Map.of("io.kha.config", "aa", "b", "c d")),
+                        etcd, new ContainerState(true, true, labels, List.of("etcd", "--name=a"), List.of("A=b c")),
+                        bare, new ContainerState(true, false, Map.of(), List.of("nginx"), List.of()),
                         none, ContainerState.ABSENT,
                         docker, new ImageList(true, Set.of("kha/etcd:3.5"))),
-                answers(etcd, none, docker, containerd),
+                answers(etcd, bare, none, docker, containerd),
                 "a containerd that does not answer is not one without images");
     }
 

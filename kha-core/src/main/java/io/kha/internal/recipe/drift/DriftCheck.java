@@ -50,11 +50,11 @@ public final class DriftCheck extends NamedCheck implements ClassifyingCheck {
                         new RuntimeConfig(),
                         new Credentials(),
                         new RunningFlags(),
-                        new EtcdUnitFlags(),
+                        new ExternalEtcdFlags(),
                         own,
                         new EditsByHand(),
                         new KubeletOverrides())
-                : List.of(new LostUnits(), new EtcdUnitFlags(), own);
+                : List.of(new LostUnits(), new ExternalEtcdFlags(), own);
     }
 
     @Override

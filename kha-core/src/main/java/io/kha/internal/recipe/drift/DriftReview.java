@@ -90,19 +90,7 @@ public final class DriftReview {
                                                         .contains(it))
                                 ? Reported.error(fleet, seen.host().name(), it.sentence(), it.remedy())
                                 : Reported.warning(fleet, seen.host().name(), it.sentence(), it.remedy())));
-        return !restores && StepId.ETCD_JOINED.isAmong(plan.steps())
-                ? Lists.concat(files, ofEtcdUnits(fleet.advisory()))
-                : files;
-    }
-
-    private static List<Diagnostic> ofEtcdUnits(Fleet fleet) {
-        return fleet.answering(fleet.cluster().etcdMembers()).stream()
-                .flatMap(member ->
-                        Known.asked(() -> new EtcdUnitFlags().drift(fleet.seen(member), fleet))
-                                .orElse(List.of())
-                                .stream()
-                                .map(it -> Reported.error(fleet, member.name(), it.sentence(), it.remedy())))
-                .toList();
+        return restores ? files : Lists.concat(files, ExternalEtcdFlags.refusals(plan));
     }
 
     private static boolean restartsKubelet(List<Op> ops) {

@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.drift;
 
-import static io.kha.internal.util.JsonTrees.asText;
-
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.InForce;
@@ -10,6 +8,7 @@ import io.kha.internal.checks.Judgement;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.MemberFlag;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.NodeShares;
@@ -37,16 +36,10 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
     Map<String, Judgement> dangerous() {
         var all = new TreeMap<String, Judgement>();
         if (applies() && fleet.cluster().etcd().isStacked()) {
-            var etcd = StaticPod.of(seen, Judgement.ETCD);
-            etcd.flags().forEach((flag, value) -> all.put("--" + flag, Judgement.of(Judgement.ETCD, flag, value)));
-            etcd.container().path("env").forEach(it -> {
-                var name = asText(it.path("name"));
-                all.put(
-                        StaticPod.VARIABLE + name,
-                        Judgement.of(Judgement.ETCD, name.replaceFirst("^ETCD_", ""), asText(it.path("value"))));
-            });
+            MemberFlag.all(seen, fleet.cluster()).stream()
+                    .filter(MemberFlag::isDangerous)
+                    .forEach(it -> all.put((it.isVariable() ? StaticPod.VARIABLE : "") + it.name(), it.judgement()));
         }
-        all.values().removeIf(it -> !it.is(Judgement.Kind.DANGEROUS));
         return all;
     }
 

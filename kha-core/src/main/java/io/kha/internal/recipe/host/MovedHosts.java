@@ -10,11 +10,11 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.MemberFlag;
 import io.kha.internal.recipe.state.NodeIdentity;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Finding;
 import io.kha.internal.step.Finding.Rank;
 import io.kha.internal.step.Fleet;
@@ -46,7 +46,7 @@ record MovedHosts(Fleet fleet) {
         }
         if (hasOwnMember(host, cluster)) {
             reads.addAll(List.of(HostAddresses.READ, Read.file(Notes.ETCD_FORMED), NodeIdentity.PEER));
-            EtcdUnit.paths(cluster).forEach(path -> reads.add(Read.text(path)));
+            reads.addAll(MemberFlag.reads(cluster));
         }
         if (!reads.isEmpty()) {
             reads.addAll(Lists.with(NodeIdentity.reads(cluster), Roles.KUBELET));

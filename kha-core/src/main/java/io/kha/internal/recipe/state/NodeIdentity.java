@@ -12,7 +12,6 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.UnitFiles;
@@ -34,7 +33,6 @@ import java.util.stream.Stream;
 public final class NodeIdentity {
     public static final Read.Certificates PEER = new Read.Certificates(PkiFiles.ETCD_PEER + PkiFiles.CERTIFICATE);
 
-    private static final Pattern MEMBER = Pattern.compile("(?:--name=|ETCD_NAME=\")([\\w.-]+)");
     private static final Pattern FLAG = Pattern.compile("--hostname-override=([\\w.-]+)");
 
     private NodeIdentity() {}
@@ -45,17 +43,20 @@ public final class NodeIdentity {
                 : List.of(Read.text(Names.JOIN_DOCUMENT), Read.text(Names.INIT_DOCUMENT));
     }
 
-    /** The name under which the host has joined; empty if it is neither a node nor an etcd member with a unit, or if that is unknown. */
+    /** The name under which the host has joined; empty if it is neither a node nor an external etcd member, or if that is unknown. */
     private static Optional<String> name(Seen seen, Cluster cluster) {
         return Known.asked(() -> readName(seen, cluster)).flatMap(name -> name);
     }
 
     private static Optional<String> readName(Seen seen, Cluster cluster) {
         if (!seen.get(Roles.KUBELET).exists()) {
-            return EtcdUnit.paths(cluster).stream()
+            return Stream.of(seen)
                     .filter(_ -> !cluster.etcd().isStacked()
                             && seen.file(Notes.ETCD_FORMED).exists())
-                    .flatMap(path -> Matches.of(MEMBER, seen.text(path)))
+                    .flatMap(member -> MemberFlag.all(member, cluster).stream())
+                    .filter(flag ->
+                            flag.key().equalsIgnoreCase("name") && !flag.value().isEmpty())
+                    .map(MemberFlag::value)
                     .findFirst();
         }
         return reads(cluster).stream()

@@ -84,7 +84,8 @@ public final class Containers {
         if (box == null || !answers(Engine.DOCKER)) {
             return ContainerState.ABSENT;
         }
-        return new ContainerState(true, runs(box), box.spec().labels());
+        return new ContainerState(
+                true, runs(box), box.spec().labels(), box.spec().command(), List.of());
     }
 
     /** The image that a container was made of; empty when there is no such container. */
