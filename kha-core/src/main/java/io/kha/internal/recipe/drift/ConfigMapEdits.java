@@ -88,7 +88,7 @@ final class ConfigMapEdits {
                                 PREFIX + "kube-proxy",
                                 edit.getKey(),
                                 false,
-                                Optional.of(Edit.below(
+                                Optional.of(Edit.Kept.plain(
                                         edit.getValue(), ("kubeadm/kubeProxy/" + edit.getKey()).split("/", -1)))))
                         .toList();
     }
@@ -125,7 +125,7 @@ final class ConfigMapEdits {
                 .map(List::stream)
                 .orElseGet(Stream::empty)
                 .filter(edit -> !edit.removed())
-                .map(edit -> new Edit(path, edit.name(), false, edit.keptBy()))
+                .map(edit -> new Edit(path, edit.name(), false, edit.kept()))
                 .toList();
     }
 }

@@ -13,6 +13,7 @@ import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -22,11 +23,33 @@ import tools.jackson.databind.node.StringNode;
 /**
  * One setting that somebody has changed in a node's file.
  *
- * @param keptBy the part of a definition that has the same effect, without secrets; empty if there is none
+ * @param kept empty if no definition has the same effect
  */
-record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy) {
+record Edit(String path, String name, boolean removed, Optional<Kept> kept) {
     private static final Pattern PLAIN =
             Pattern.compile("(?!(?i:y|n|yes|no|on|off|true|false|null)$)[A-Za-z/][\\w./-]*");
+
+    /**
+     * The part of a definition that has an edit's effect.
+     *
+     * @param masked whether a secret in it was replaced by {@link SecretRule#MASK}
+     */
+    record Kept(JsonNode part, boolean masked) {
+        static Kept plain(Object value, String... keys) {
+            return new Kept(below(value, keys), false);
+        }
+
+        /** Masks the secrets in a setting, and then makes the part of it. */
+        static Kept masking(JsonNode setting, UnaryOperator<JsonNode> toPart) {
+            return new Kept(
+                    toPart.apply(SecretRule.maskedTree(setting)),
+                    !SecretRule.inTree("", setting).isEmpty());
+        }
+    }
+
+    Optional<JsonNode> keptBy() {
+        return kept.map(Kept::part);
+    }
 
     /** A value below these keys. */
     static JsonNode below(Object value, String... keys) {
@@ -61,19 +84,19 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
     }
 
     String value() {
-        return keptBy.map(kept -> asText(kept.findPath(key()))).orElse("");
+        return keptBy().map(part -> asText(part.findPath(key()))).orElse("");
     }
 
     /** The edit of the same flag or field with another value. */
     Edit withValue(String value) {
-        JsonNode kept = keptBy.orElseThrow().deepCopy();
-        ((ObjectNode) kept.findParent(key())).put(key(), value);
-        return new Edit(path, name, removed, Optional.of(kept));
+        JsonNode part = keptBy().orElseThrow().deepCopy();
+        ((ObjectNode) part.findParent(key())).put(key(), value);
+        return new Edit(path, name, removed, Optional.of(new Kept(part, isMasked())));
     }
 
     /** Whether the setting lacks a value that looks secret. */
     boolean isMasked() {
-        return keptBy.orElseThrow().toString().contains(SecretRule.MASK);
+        return kept.orElseThrow().masked();
     }
 
     boolean isOfKubelet() {
@@ -82,16 +105,16 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
 
     /** Judges the flag or field that would keep the edit. */
     Judgement judgement(Cluster cluster) {
-        var kept = keptBy.orElseThrow();
-        var flags = kept.at("/kubeadm/extraArgs").propertyNames().stream().findFirst();
-        var program = kept.path("kubeadm").has(Judgement.KUBELET) ? Judgement.KUBELET : flags.orElse("");
+        var part = keptBy().orElseThrow();
+        var flags = part.at("/kubeadm/extraArgs").propertyNames().stream().findFirst();
+        var program = part.path("kubeadm").has(Judgement.KUBELET) ? Judgement.KUBELET : flags.orElse("");
         if (path.equals(StackedEtcd.MANIFEST.path()) && name.startsWith(StaticPod.VARIABLE + "ETCD_")) {
             return Judgement.of(
                     Judgement.ETCD, name.replaceFirst(".*?ETCD_", ""), true); // only the patch has its value
         }
-        var value = kept.findPath(key());
+        var value = part.findPath(key());
         return Judgement.of(
-                kept.has(Judgement.ETCD) ? Judgement.ETCD : program,
+                part.has(Judgement.ETCD) ? Judgement.ETCD : program,
                 key(),
                 value.isContainer() ? value : asText(value),
                 Lists.concat(cluster.hosts(), cluster.leaving()),

@@ -101,7 +101,7 @@ final class EditsByHand implements Comparison {
                         InForce.CERTIFICATE.path(),
                         "the SAN " + name,
                         false,
-                        Optional.of(Edit.below(List.of(name), "kubeadm", "certSans"))))
+                        Optional.of(Edit.Kept.plain(List.of(name), "kubeadm", "certSans"))))
                 .toList();
     }
 

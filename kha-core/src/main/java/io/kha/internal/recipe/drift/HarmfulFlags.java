@@ -26,8 +26,6 @@ import java.util.stream.Stream;
 
 /** Finds the flags in a master's manifests that do harm. It needs neither notes nor the API, which may be down because of them. */
 record HarmfulFlags(Seen seen, Fleet fleet) {
-    private static final String DATA = "data-dir";
-
     private boolean applies() {
         return NodeFile.areKnown(fleet.cluster()) && fleet.cluster().masters().contains(seen.host());
     }
@@ -92,8 +90,8 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
         var port = String.valueOf(cluster.kubeadm().bindPort());
         var manager = KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.CONTROLLER_MANAGER);
         return Stream.of(
-                        derived("kube-apiserver", "secure-port", port, it -> it),
-                        derived(Judgement.ETCD, DATA, cluster.etcd().dataDir(), it -> it.replaceFirst("/+$", "")),
+                        derived("kube-apiserver", "--secure-port", it -> Optional.ofNullable(it.get("secure-port")), port),
+                        dataDir(),
                         peerPort(),
                         derived(
                                 "kube-controller-manager",
@@ -103,6 +101,18 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
                         unknownState())
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** Only a person knows which directory has the member's newest data. */
+    private Optional<Drift> dataDir() {
+        UnaryOperator<String> plain = it -> it.replaceFirst("/+$", "");
+        return derived(
+                Judgement.ETCD,
+                "--data-dir",
+                flags -> Optional.ofNullable(flags.get("data-dir")).map(plain),
+                plain.apply(fleet.cluster().etcd().dataDir()),
+                _ -> Remedies.manual("give the flag the definition's value, with the member's data in that directory")
+                        .on(seen.host()));
     }
 
     /** Of a flag's URLs, one with the definition's port is enough. */
@@ -119,13 +129,22 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
                 port);
     }
 
-    private Optional<Drift> derived(String pod, String flag, String defined, UnaryOperator<String> plain) {
+    private Optional<Drift> derived(
+            String pod, String setting, Function<Map<String, String>, Optional<String>> value, String defined) {
         return derived(
-                pod, "--" + flag, flags -> Optional.ofNullable(flags.get(flag)).map(plain), plain.apply(defined));
+                pod,
+                setting,
+                value,
+                defined,
+                putBack -> putBack.ofBroken("give the flag the definition's value", LostFiles.APPLY));
     }
 
     private Optional<Drift> derived(
-            String pod, String setting, Function<Map<String, String>, Optional<String>> value, String defined) {
+            String pod,
+            String setting,
+            Function<Map<String, String>, Optional<String>> value,
+            String defined,
+            Function<PutBack, Remedies> remedy) {
         Function<Seen, Optional<String>> on =
                 master -> Optional.of(StaticPod.of(master, pod).flags())
                         .filter(it -> !it.isEmpty())
@@ -137,13 +156,8 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
             return Optional.empty();
         }
         var path = Apiservers.manifest(pod).path();
-        // Only a person knows which directory has the member's newest data.
-        var remedy = setting.equals("--" + DATA)
-                ? Remedies.manual("give the flag the definition's value, with the member's data in that directory")
-                        .on(seen.host())
-                : new PutBack(path, seen, fleet).ofBroken("give the flag the definition's value", LostFiles.APPLY);
         var what = "has another " + setting + " than the definition and other masters";
-        return Optional.of(new Drift(path, Drift.Kind.BROKEN, what, remedy));
+        return Optional.of(new Drift(path, Drift.Kind.BROKEN, what, remedy.apply(new PutBack(path, seen, fleet))));
     }
 
     /** A member with data ignores this flag, but etcd parses it first. */

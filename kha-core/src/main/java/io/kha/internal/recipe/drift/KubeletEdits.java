@@ -17,7 +17,6 @@ import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.util.JsonTrees;
-import io.kha.internal.util.SecretRule;
 import io.kha.step.Seen;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +125,7 @@ record KubeletEdits(Seen seen, Fleet fleet) {
                         .toList();
     }
 
-    private static Optional<JsonNode> keptBy(@Nullable Object value, String... keys) {
-        return Optional.ofNullable(value).map(it -> SecretRule.maskedTree(Edit.below(it, keys)));
+    private static Optional<Edit.Kept> keptBy(@Nullable Object value, String... keys) {
+        return Optional.ofNullable(value).map(it -> Edit.Kept.masking(Edit.below(it, keys), part -> part));
     }
 }

@@ -27,7 +27,6 @@ import io.kha.internal.util.Ip;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
-import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Seen;
 import java.util.List;
@@ -155,7 +154,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
                 .filter(noted -> !gives.test(noted.getOrDefault(REPOSITORY, "")) && !isPatched("image", image))
                 .flatMap(_ -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet)))
                 .filter(stored -> !gives.test(asText(stored.path(REPOSITORY))))
-                .map(_ -> Optional.of(Edit.below(from, "images", "repository")).filter(_ -> !from.equals(image)))
+                .map(_ -> Optional.of(Edit.Kept.plain(from, "images", "repository"))
+                        .filter(_ -> !from.equals(image)))
                 .map(keptBy -> List.of(new Edit(path(), "the image", false, keptBy)))
                 .orElse(List.of());
     }
@@ -315,7 +315,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         return name.replaceFirst("^(the \\w+ |spec\\.|resources\\.\\w+\\.)", "");
     }
 
-    private Optional<JsonNode> keptBy(String name) {
+    private Optional<Edit.Kept> keptBy(String name) {
         var subject = subject(name);
         var key = group().map(group -> group.toString().replace("-m", "M"));
         if (name.startsWith("--")) {
@@ -323,9 +323,10 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
             var portable = Release.of(fleet.cluster()).takesPatches();
             var has = pod.value(name.substring(2)).orElseThrow();
             var value = portable ? OwnUrls.portable(name.substring(2), has, seen.host()) : has;
-            var flag = SecretRule.maskedTree(Edit.below(FlagValues.written(value), name.substring(2)));
-            return Optional.of(key.map(it -> Edit.below(flag, "kubeadm", "extraArgs", it))
-                            .orElse(Edit.below(flag, "etcd", "extraArgs")))
+            var flag = Edit.below(FlagValues.written(value), name.substring(2));
+            var keys = key.map(it -> new String[] {"kubeadm", "extraArgs", it})
+                    .orElse(new String[] {"etcd", "extraArgs"});
+            return Optional.of(Edit.Kept.masking(flag, it -> Edit.below(it, keys)))
                     .filter(_ -> (key.isPresent() || values.size() == 1) && !hasOtherAddress(name));
         }
         var spec = JsonTrees.JSON.createObjectNode();
@@ -336,7 +337,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
             if (key.isPresent() && !hostPath.isEmpty() && !mount.has("subPath")) {
                 var volume = spec.objectNode().put("hostPath", hostPath).put("mountPath", subject);
                 volume.put("readOnly", mount.path("readOnly").asBoolean(false));
-                return Optional.of(Edit.below(List.of(volume), "kubeadm", "extraVolumes", key.get()));
+                return Optional.of(Edit.Kept.plain(List.of(volume), "kubeadm", "extraVolumes", key.get()));
             }
             container.putArray("volumeMounts").add(mount);
             spec.putArray("volumes").add(item(pod.spec().path("volumes"), "name", asText(mount.path("name"))));
@@ -367,7 +368,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         var suffix = name.replaceFirst("^the ", "").replaceAll("\\W+", "-");
         var file = pod.program() + "_" + suffix.substring(Math.max(0, suffix.length() - 60)) + ".yaml";
         return Optional.of(
-                Edit.below("spec: " + Edit.line(SecretRule.maskedTree(spec)) + "\n", "kubeadm", "patches", file));
+                Edit.Kept.masking(spec, it -> Edit.below("spec: " + Edit.line(it) + "\n", "kubeadm", "patches", file)));
     }
 
     private static JsonNode item(JsonNode list, String field, String value) {
