@@ -36,6 +36,9 @@ class EtcdUpgradeTest {
 
     private static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
 
+    /** etcd 3.7 has dropped this flag, which a plan learns only by asking etcd. */
+    private static final Map<String, String> DROPPED = Map.of("discovery-proxy", "http://proxy.example.org:3128");
+
     private Lab lab = new Lab(new Lab().cluster.with(c -> c.masters("10.0.0.1").workers(List.of())));
 
     @TempDir
@@ -276,28 +279,30 @@ class EtcdUpgradeTest {
 
     @Test
     void aNewProgramIsAskedBeforeItReplacesTheOld() throws IOException {
-        apply("3.5.33", Map.of("retired", "off"));
-        send("3.6.14", Map.of("retired", "off", "enable-v2", "false"));
-        isRefused("etcd 3.6 does not start with these flags: enable-v2");
-        send("3.6.14", Map.of("retired", "off"));
-        failsFirst("flag provided but not defined: -retired");
-        says("3.5.33", lab.fleet.host("ip-10-0-0-1").text("/usr/local/bin/etcd"));
+        apply("3.6.14", DROPPED);
+        send("3.7.1", Map.of("enable-v2", "false"));
+        isRefused("etcd 3.7 does not start with these flags: enable-v2");
+        send("3.7.1", DROPPED);
+        failsFirst("flag provided but not defined: -discovery-proxy");
+        says("3.6.14", lab.fleet.host("ip-10-0-0-1").text("/usr/local/bin/etcd"));
     }
 
     @Test
     void aNewImageIsAskedBeforeTheContainerGoes() {
-        build(c -> c.kubernetes("1.23.17").runtime(ContainerRuntime.docker()));
-        inContainers("3.6.14", Map.of("retired", "off"));
-        failsFirst("flag provided but not defined: -retired");
+        build(c -> c.kubernetes("1.23.17")
+                .runtime(ContainerRuntime.docker())
+                .etcd(Etcd.external().image("quay.io/coreos/etcd:v3.6.14")));
+        inContainers("3.7.1", DROPPED);
+        failsFirst("flag provided but not defined: -discovery-proxy");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNewClusterAsksBeforeItsFirstMember(boolean stacked) {
-        define(c -> c.etcd(
+        define(
                 stacked
-                        ? Etcd.stacked().extraArgs(Map.of("retired", "off"))
-                        : Etcd.external().extraArgs(Map.of("feature-gates", "a=true"))));
+                        ? c -> c.kubernetes("1.37.1").etcd(Etcd.stacked().extraArgs(DROPPED))
+                        : c -> c.etcd(Etcd.external().extraArgs(Map.of("feature-gates", "a=true"))));
         says("flag provided but not defined", lab.apply());
         assertFalse(lab.fleet.host("ip-10-0-0-1").file("/var/lib/etcd/member").exists());
     }
@@ -321,9 +326,9 @@ class EtcdUpgradeTest {
 
     @Test
     void kubeadmsNewImageIsAskedBeforeTheUpgrade() {
-        build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()));
-        define(c -> c.kubernetes("1.34.3").etcd(Etcd.stacked().extraArgs(Map.of("retired", "off"))));
-        failsFirst("flag provided but not defined: -retired");
+        build(c -> c.kubernetes("1.36.1").etcd(Etcd.stacked()));
+        define(c -> c.kubernetes("1.37.1").etcd(Etcd.stacked().extraArgs(DROPPED)));
+        failsFirst("flag provided but not defined: -discovery-proxy");
     }
 
     @Test

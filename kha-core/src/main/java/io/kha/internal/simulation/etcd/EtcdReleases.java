@@ -85,7 +85,7 @@ public final class EtcdReleases {
 
     /**
      * {@code sh -c .. etcd-ask RUNTIME IMAGE VERSION REPOSITORY PROGRAM.. FLAG..}. A simulated etcd takes all flags but those that its
-     * release has dropped. {@code --retired} stands for one that 3.6 has dropped and that kha does not know.
+     * release has dropped.
      */
     public static CommandAnswer ask(SimulatedHost host, List<String> words) {
         var onHost = words.get(0).equals("host");
@@ -95,8 +95,9 @@ public final class EtcdReleases {
         }
         var program = words.get(4).startsWith("/") ? host.text(words.get(4)) : of(host);
         int minor = minor(in(onHost ? program : image(words)).orElse("3.5.24"));
-        var unknown =
-                minor >= 7 ? "enable-v2|experimental-.*" : minor == 6 ? "enable-v2|proxy.*|retired" : "feature-gates";
+        var unknown = minor >= 7
+                ? "enable-v2|proxy.*|experimental-.*|discovery-proxy"
+                : minor == 6 ? "enable-v2|proxy.*" : "feature-gates";
         return Program.ok(words.stream()
                 .filter(word -> word.matches("--(" + unknown + ")=.*"))
                 .findFirst()
