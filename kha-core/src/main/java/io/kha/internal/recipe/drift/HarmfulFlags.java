@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.drift;
 
-import static io.kha.internal.util.JsonTrees.asText;
-
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.InForce;
@@ -10,6 +8,7 @@ import io.kha.internal.checks.Judgement;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.MemberFlag;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.NodeShares;
@@ -27,8 +26,6 @@ import java.util.stream.Stream;
 
 /** Finds the flags in a master's manifests that do harm. It needs neither notes nor the API, which may be down because of them. */
 record HarmfulFlags(Seen seen, Fleet fleet) {
-    private static final String DATA = "data-dir";
-
     private boolean applies() {
         return NodeFile.areKnown(fleet.cluster()) && fleet.cluster().masters().contains(seen.host());
     }
@@ -37,16 +34,10 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
     Map<String, Judgement> dangerous() {
         var all = new TreeMap<String, Judgement>();
         if (applies() && fleet.cluster().etcd().isStacked()) {
-            var etcd = StaticPod.of(seen, Judgement.ETCD);
-            etcd.flags().forEach((flag, value) -> all.put("--" + flag, Judgement.of(Judgement.ETCD, flag, value)));
-            etcd.container().path("env").forEach(it -> {
-                var name = asText(it.path("name"));
-                all.put(
-                        StaticPod.VARIABLE + name,
-                        Judgement.of(Judgement.ETCD, name.replaceFirst("^ETCD_", ""), asText(it.path("value"))));
-            });
+            MemberFlag.all(seen, fleet.cluster()).stream()
+                    .filter(MemberFlag::isDangerous)
+                    .forEach(it -> all.put((it.isVariable() ? StaticPod.VARIABLE : "") + it.name(), it.judgement()));
         }
-        all.values().removeIf(it -> !it.is(Judgement.Kind.DANGEROUS));
         return all;
     }
 
@@ -99,8 +90,8 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
         var port = String.valueOf(cluster.kubeadm().bindPort());
         var manager = KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.CONTROLLER_MANAGER);
         return Stream.of(
-                        derived("kube-apiserver", "secure-port", port, it -> it),
-                        derived(Judgement.ETCD, DATA, cluster.etcd().dataDir(), it -> it.replaceFirst("/+$", "")),
+                        derived("kube-apiserver", "--secure-port", it -> Optional.ofNullable(it.get("secure-port")), port),
+                        dataDir(),
                         peerPort(),
                         derived(
                                 "kube-controller-manager",
@@ -110,6 +101,18 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
                         unknownState())
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** Only a person knows which directory has the member's newest data. */
+    private Optional<Drift> dataDir() {
+        UnaryOperator<String> plain = it -> it.replaceFirst("/+$", "");
+        return derived(
+                Judgement.ETCD,
+                "--data-dir",
+                flags -> Optional.ofNullable(flags.get("data-dir")).map(plain),
+                plain.apply(fleet.cluster().etcd().dataDir()),
+                _ -> Remedies.manual("give the flag the definition's value, with the member's data in that directory")
+                        .on(seen.host()));
     }
 
     /** Of a flag's URLs, one with the definition's port is enough. */
@@ -126,13 +129,22 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
                 port);
     }
 
-    private Optional<Drift> derived(String pod, String flag, String defined, UnaryOperator<String> plain) {
+    private Optional<Drift> derived(
+            String pod, String setting, Function<Map<String, String>, Optional<String>> value, String defined) {
         return derived(
-                pod, "--" + flag, flags -> Optional.ofNullable(flags.get(flag)).map(plain), plain.apply(defined));
+                pod,
+                setting,
+                value,
+                defined,
+                putBack -> putBack.ofBroken("give the flag the definition's value", LostFiles.APPLY));
     }
 
     private Optional<Drift> derived(
-            String pod, String setting, Function<Map<String, String>, Optional<String>> value, String defined) {
+            String pod,
+            String setting,
+            Function<Map<String, String>, Optional<String>> value,
+            String defined,
+            Function<PutBack, Remedies> remedy) {
         Function<Seen, Optional<String>> on =
                 master -> Optional.of(StaticPod.of(master, pod).flags())
                         .filter(it -> !it.isEmpty())
@@ -144,13 +156,8 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
             return Optional.empty();
         }
         var path = Apiservers.manifest(pod).path();
-        // Only a person knows which directory has the member's newest data.
-        var remedy = setting.equals("--" + DATA)
-                ? Remedies.manual("give the flag the definition's value, with the member's data in that directory")
-                        .on(seen.host())
-                : new PutBack(path, seen, fleet).ofBroken("give the flag the definition's value", LostFiles.APPLY);
         var what = "has another " + setting + " than the definition and other masters";
-        return Optional.of(new Drift(path, Drift.Kind.BROKEN, what, remedy));
+        return Optional.of(new Drift(path, Drift.Kind.BROKEN, what, remedy.apply(new PutBack(path, seen, fleet))));
     }
 
     /** A member with data ignores this flag, but etcd parses it first. */
