@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.definition.Sources;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.engine.CallLog;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.Engine;
@@ -180,7 +181,7 @@ final class Resources implements AutoCloseable {
             Meter meter,
             Cancellation cancellation)
             throws InterruptedException {
-        if (plan.isUpToDate() && !plan.saved() && !plan.updatesHistory()) {
+        if (plan.isUpToDate() && !plan.saved() && !plan.updatesHistory() && !PlanInternals.touchesKured(plan)) {
             return new Outcome.Applied(0, 0);
         }
         var cluster = plan.cluster();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Absent;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -15,6 +16,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.render.AccountIssuers;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 /** kha and kured never have nodes out of service at the same time. */
 class KuredTest {
     private static final String USUAL = "weave.works/kured-node-lock";
+    private static final String APISERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml";
     private static final Cluster CLUSTER = Cluster.of(
             "prod",
             c -> c.kubernetes("1.34.2")
@@ -133,12 +136,56 @@ class KuredTest {
             assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(RESTARTED)));
             fleet.hosts().forEach(host -> host.delete(AccountIssuers.CHANGING));
             assertEquals("kha", lock().text("nodeID"));
+            kha.apply(kha.planRenewal(CLUSTER)).orThrow();
+            assertEquals("kha", lock().text("nodeID"), "only an apply ends the work of an apply");
             var plan = kha.plan(CLUSTER);
             assertEquals(List.of(), plan.steps());
             assertTrue(plan.problems().toString().contains("this apply releases it"), plan::summary);
             kha.apply(plan).orThrow();
             assertEquals(Doc.NOTHING, lock());
             assertEquals(List.of(), kha.plan(CLUSTER).problems());
+        }
+    }
+
+    @Test
+    void aRenewalHoldsTheLockForEachMaster_andTheNextOneReleasesThatOfAFailure() {
+        install("kured", "");
+        var due = KubeadmRenewed.UNFINISHED.read().path();
+        CLUSTER.masters().forEach(master -> fleet.host(master.name()).write(due, ""));
+        fleet.failAt(point -> runs(point, "renew"), Fault.exit(1, "broken"));
+        try (var kha = Built.kha(fleet)) {
+            assertInstanceOf(Outcome.Failed.class, kha.apply(kha.planRenewal(CLUSTER)));
+            assertEquals("kha", lock().text("nodeID"));
+            var locks = locksAt("renew");
+            kha.apply(kha.planRenewal(CLUSTER)).orThrow();
+            assertTrue(locks.size() >= 3, locks::toString);
+            locks.forEach(lock -> assertEquals("kha", lock.text("nodeID")));
+            assertEquals(Doc.NOTHING, lock());
+        }
+    }
+
+    @Test
+    void aRenewalWithNothingToDoReleasesALeftLock_butNotWhileAMasterIsDown() {
+        install("kured", "");
+        lock("{\"nodeID\": \"kha\"}");
+        try (var kha = Built.kha(fleet)) {
+            var plan = kha.planRenewal(CLUSTER);
+            assertEquals(List.of(), plan.steps());
+            fleet.crash(fleet.host("m3"));
+            kha.apply(kha.planRenewal(CLUSTER, Absent.hosts("m3"))).orThrow();
+            assertEquals("kha", lock().text("nodeID"));
+
+            fleet.boot(fleet.host("m3"));
+            var manifest = fleet.host("m3").text(APISERVER);
+            fleet.host("m3").delete(APISERVER);
+            var events = new ArrayList<Event>();
+            kha.apply(plan, events::add).orThrow();
+            assertTrue(events.toString().contains("of m3 is not known to be ready"), events::toString);
+            assertEquals("kha", lock().text("nodeID"));
+
+            fleet.host("m3").write(APISERVER, manifest);
+            kha.apply(kha.planRenewal(CLUSTER)).orThrow();
+            assertEquals(Doc.NOTHING, lock());
         }
     }
 

@@ -239,7 +239,8 @@ public final class Engine implements AutoCloseable {
         if (plan.isEmpty() && !plan.postponed().isEmpty()) {
             return Outcomes.stopped(0, plan, new SentChanges());
         }
-        if (plan.isEmpty() && !plan.updatesHistory()) {
+        boolean idle = plan.isEmpty() && !PlanInternals.touchesKured(plan);
+        if (idle && !plan.updatesHistory()) {
             return new Outcome.Applied(0, 0);
         }
         var closing = new ClosingTime(cancellation, source::now);
@@ -255,7 +256,7 @@ public final class Engine implements AutoCloseable {
         var recorder = new Recorder(
                 plan, job, connections, survey, view(plan.cluster(), facts, job.inventory()), origin, reporter);
         try {
-            if (plan.isEmpty() && !KuredTurns.areAnnounced(plan)) {
+            if (idle) {
                 return recorder.alone(facts);
             }
             var cells = new CellBox(source);

@@ -56,6 +56,9 @@ public interface Job {
         return Map.of();
     }
 
+    /** What a recipe without a step on the API reads there to take turns with kured. An API that nobody has asked counts as silent. */
+    List<Read<?>> apiReads();
+
     /**
      * The refusals and warnings that come from a plan as a whole.
      *
@@ -96,6 +99,9 @@ public interface Job {
 
     /** The programs that an operation waits for. */
     Suspects suspects(Op op, Cluster cluster);
+
+    /** The command that succeeds on a master whose API server is ready. */
+    Read.Command readiness(Host master, Cluster cluster);
 
     /** What is read of the masters to tell which cluster they have. */
     List<Read<?>> identityReads();

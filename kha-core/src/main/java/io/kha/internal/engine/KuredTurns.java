@@ -4,6 +4,7 @@ import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.Plan;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.KuredLock;
 import io.kha.internal.remedy.Remedies;
@@ -14,10 +15,12 @@ import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.Reply;
+import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds kured's lock while steps take nodes out of service, and holds those steps while kured reboots a node. A node whose work has failed may
- * still be down, so its lock stays until a later apply releases it or its TTL is over.
+ * still be down, so its lock stays until a later run finds all masters ready, or its TTL is over.
  */
 final class KuredTurns {
     private static final Duration PATIENCE = Duration.ofMinutes(30);
@@ -42,6 +45,7 @@ final class KuredTurns {
     private static final int RELEASE_TRIES = 3;
 
     private final Plan plan;
+    private final Job job;
     private final GateTries run;
     private final Schedule schedule;
     private final boolean announced;
@@ -51,24 +55,21 @@ final class KuredTurns {
     private boolean busy;
     private boolean held;
 
-    /** Whether the lock may still have the entry of an earlier apply. */
-    private boolean inherited;
+    /** Whether the lock may still have the entry of an earlier run. */
+    private volatile boolean inherited;
 
     private int tries;
     private String told = "";
     private volatile Batch request = Batch.reading(List.of());
     private volatile @Nullable KuredLock lock;
 
-    KuredTurns(Plan plan, GateTries run, Schedule schedule) {
+    KuredTurns(Plan plan, Job job, GateTries run, Schedule schedule) {
         this.plan = plan;
+        this.job = job;
         this.run = run;
         this.schedule = schedule;
-        announced = areAnnounced(plan);
+        announced = PlanInternals.touchesKured(plan);
         inherited = announced;
-    }
-
-    static boolean areAnnounced(Plan plan) {
-        return plan.problems().stream().anyMatch(it -> it.where().equals(KuredLock.PLACE));
     }
 
     /** Whether a step has to wait for the lock before these operations. Its host is woken when it may go on. */
@@ -158,7 +159,9 @@ final class KuredTurns {
         }
         tries = 0;
         held = false;
-        inherited = false;
+        if (obstacle.isEmpty() || schedule.complete()) { // otherwise a later step may bring the master back
+            inherited = false;
+        }
     }
 
     private void pause(Host host) {
@@ -168,6 +171,9 @@ final class KuredTurns {
 
     private String take(Tasks.Work<Reply> api) throws InterruptedException {
         return change(api, (it, daemonSet) -> {
+            if (it.released(daemonSet).isEmpty()) {
+                inherited = false;
+            }
             var now = run.clock().get();
             var rebooting = new ArrayList<String>();
             for (var holder : it.holders(daemonSet, now)) {
@@ -183,7 +189,31 @@ final class KuredTurns {
     }
 
     private String release(Tasks.Work<Reply> api) throws InterruptedException {
-        return change(api, (it, daemonSet) -> send(api, it, it.released(daemonSet)));
+        return change(api, (it, daemonSet) -> {
+            var patch = it.released(daemonSet);
+            if (inherited && patch.isPresent()) {
+                for (var master : plan.cluster().masters()) {
+                    if (!isReady(master)) {
+                        return "the API server of " + master.name() + " is not known to be ready";
+                    }
+                }
+            }
+            return send(api, it, patch);
+        });
+    }
+
+    /** Asks on a connection of its own, because a step may be using the run's. Another run may be at work on a master that is not locked. */
+    private boolean isReady(Host master) throws InterruptedException {
+        if (!run.connections().leased(master)) {
+            return false;
+        }
+        var read = job.readiness(master, plan.cluster());
+        try (var connection = run.connections().separate(master)) {
+            var reply = connection.execute(Batch.reading(List.of(read)), Watch.NONE);
+            return reply.answers().get(read) instanceof CommandAnswer answer && answer.ok();
+        } catch (TransportException _) {
+            return false; // the warning names the master
+        }
     }
 
     /** People stop kured with a lock for a node that does not exist. A node that is being replaced or repaired may never release its own. */

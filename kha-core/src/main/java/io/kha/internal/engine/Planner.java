@@ -93,6 +93,7 @@ final class Planner {
             return; // a host that is asked such a thing seems not to answer
         }
         survey.read(graph);
+        survey.complete(job.apiReads());
         closed.addAll(survey.closed(graph));
         do {
             pass();

@@ -4,6 +4,7 @@ import io.kha.Event;
 import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.Fleet;
 import io.kha.transport.Batch;
 import io.kha.transport.FileState;
@@ -53,9 +54,9 @@ final class Recorder {
         this.listener = listener;
     }
 
-    /** The masters to lock at the beginning, so that two runs do not take the same number. */
+    /** The masters to lock at the beginning, so that two runs do not take the same number, and none releases kured's lock under another. */
     List<Host> keepers() {
-        return !plan.updatesHistory()
+        return !plan.updatesHistory() && !PlanInternals.touchesKured(plan)
                 ? List.of()
                 : plan.cluster().masters().stream()
                         .filter(master -> !job.absent().contains(master.name()))

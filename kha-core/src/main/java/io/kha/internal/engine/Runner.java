@@ -89,7 +89,7 @@ final class Runner {
         this.gates = new Gates(graph, schedule);
         this.closing = closing;
         var tries = new GateTries(plan.cluster(), connections, survey, failure, listener, clock, cancellation, closing);
-        this.kured = new KuredTurns(plan, tries, schedule);
+        this.kured = new KuredTurns(plan, job, tries, schedule);
         this.turns = new NodeTurns(graph, schedule, tries, closing, kured);
         this.awaited = new Awaited(graph);
         this.secondCheck = new SecondCheck(() -> view(null, cells), survey, facts, failure);
@@ -110,6 +110,9 @@ final class Runner {
                 .ifPresent(failure::of);
         if (failure.none()) {
             survey.read(graph);
+            if (PlanInternals.touchesKured(plan)) {
+                survey.complete(job.apiReads());
+            }
             apiWasDown = facts.isOutOfReach(Fleet.API);
             job.otherCluster(plan, view(null, cells))
                     .or(() -> job.overtaken(plan, view(null, cells)))

@@ -17,6 +17,7 @@ import io.kha.internal.engine.FailureRemedies;
 import io.kha.internal.engine.Job;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.model.BuiltWith;
+import io.kha.internal.objects.KuredLock;
 import io.kha.internal.recipe.Highlights;
 import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.Reviews;
@@ -35,6 +36,7 @@ import io.kha.internal.recipe.restore.RestoreRecipe;
 import io.kha.internal.recipe.restore.RestoreWarnings;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.rotation.RotationRecipe;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Fleet;
@@ -290,6 +292,11 @@ public record ClusterJob(
     }
 
     @Override
+    public List<Read<?>> apiReads() {
+        return RenewalRecipe.is(recipe) ? List.of(new Read.Api(KuredLock.DAEMON_SETS)) : List.of();
+    }
+
+    @Override
     public boolean restores() {
         return name.getFirst().equals(RESTORE);
     }
@@ -317,6 +324,11 @@ public record ClusterJob(
     @Override
     public Suspects suspects(Op op, Cluster cluster) {
         return WaitedFor.by(op, cluster);
+    }
+
+    @Override
+    public Read.Command readiness(Host master, Cluster cluster) {
+        return Apiservers.readiness(master, cluster);
     }
 
     private HistoryRules history() {

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Interrupting;
@@ -32,7 +33,7 @@ final class KuredReview {
     static List<Diagnostic> warnings(Draft plan) {
         var fleet = plan.fleet().advisory();
         boolean interrupts = interrupts(plan);
-        if (!interrupts && !followsFailure(plan)) {
+        if (!interrupts && !mayRelease(plan)) {
             return List.of();
         }
         var sets =
@@ -49,7 +50,7 @@ final class KuredReview {
                 .findFirst()
                 .orElse(Doc.NOTHING);
         if (!interrupts) {
-            var what = "an apply that did not finish still holds kured's lock, and this apply releases it";
+            var what = "an earlier run still holds kured's lock, and this apply releases it if all masters are ready";
             var remedy = Remedies.of("check first that all nodes are in service");
             return lock.released(set).isPresent()
                     ? List.of(Reported.warning(fleet, KuredLock.PLACE, what, remedy))
@@ -65,14 +66,18 @@ final class KuredReview {
                 Remedies.of("allow time for kured's reboots")));
     }
 
-    /** Only then can a lock of kha's be left, so other plans do not ask for it. */
-    private static boolean followsFailure(Draft plan) {
-        return Known.orElse(
-                        () -> History.of(plan.fleet())
-                                .newest()
-                                .filter(last -> !last.ended())
-                                .isPresent(),
-                        false)
+    /**
+     * Whether to look for a lock that kha has left, which costs a request. The history tells of a failed apply, whose node a renewal does not
+     * bring back. It does not tell of a failed renewal, so every other renewal looks.
+     */
+    private static boolean mayRelease(Draft plan) {
+        boolean followsFailure = Known.orElse(
+                () -> History.of(plan.fleet())
+                        .newest()
+                        .filter(last -> !last.ended())
+                        .isPresent(),
+                false);
+        return followsFailure != RenewalRecipe.is(plan.recipe())
                 && plan.fleet().advisory().answers(Fleet.API)
                 && !stopsAll(plan);
     }

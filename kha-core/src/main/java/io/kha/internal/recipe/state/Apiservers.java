@@ -40,7 +40,7 @@ public final class Apiservers {
                 : List.of(readiness(master, cluster));
     }
 
-    private static Read.Command readiness(Host master, Cluster cluster) {
+    public static Read.Command readiness(Host master, Cluster cluster) {
         return Read.passing(askReady(master, cluster).toArray(String[]::new));
     }
 
