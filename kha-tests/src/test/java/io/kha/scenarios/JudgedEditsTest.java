@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.ContainerRuntime;
 import io.kha.Definition;
@@ -19,10 +20,12 @@ import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ContainerSpec;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -231,6 +234,47 @@ class JudgedEditsTest {
             says(operator.kha.plan(restarted).errors(), "drops all other members");
             host.write(EtcdUnit.ENVIRONMENT, before);
             assertEquals(List.of(), operator.kha.plan(grown).errors());
+        }
+    }
+
+    @Test
+    void aDropInThatForcesANewClusterIsAnError_alsoIfThePlanRewritesTheUnit(@TempDir Path directory) {
+        var external = Definition.parse(FirstRemedy.YAML.replace("{stacked: true}", "{}"));
+        try (var operator = new FirstRemedy(Built.fleet(external), external)) {
+            var host = operator.fleet.host("m2");
+            var backup = Backup.at(directory.resolve("backup"));
+            operator.kha.backup(external, backup);
+            host.write(EtcdUnit.PATH + ".d/a.conf", "[Service]\n# Environment=ETCD_FORCE_NEW_CLUSTER=true\n");
+            host.write(EtcdUnit.PATH + ".d/b.conf", "[Service]\nEnvironment=ETCD_FORCE_NEW_CLUSTER=true\n");
+            var errors = operator.findings().stream().filter(Diagnostic::isError).toList();
+            var error = EtcdUnit.PATH + ".d/b.conf has the variable ETCD_FORCE_NEW_CLUSTER";
+            says(errors, error);
+            assertEquals(1, errors.size(), errors::toString);
+            var restarted = external.with(c -> c.etcd(Etcd.external().extraArgs(Map.of("snapshot-count", "500"))));
+            says(operator.kha.plan(restarted).errors(), error);
+            says(operator.kha.planRestore(external, backup).errors(), error);
+        }
+    }
+
+    @Test
+    void aStackedMemberThatForcesANewClusterIsNotRestarted() {
+        try (var operator = new FirstRemedy()) {
+            var kha = operator.kha;
+            FORCED.make(operator.fleet);
+            var error = ETCD + " has --force-new-cluster";
+            var flagged = THREE.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("snapshot-count", "500"))));
+            says(kha.plan(flagged).errors(), error);
+            says(kha.plan(THREE.with(c -> c.kubernetes("1.35.2"))).errors(), error);
+            var updated = THREE.with(c -> c.maintenance(m -> m.hostUpdate("now")));
+            says(kha.plan(updated).errors(), error);
+            says(kha.planRotation(THREE, Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA).errors(), error);
+
+            var harmless = kha.planRotation(THREE, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA);
+            says(harmless.diagnostics(), error);
+            assertEquals(List.of(), harmless.errors());
+
+            operator.fleet.host("m1").stop("kubelet.service");
+            says(kha.plan(THREE).errors(), error);
         }
     }
 

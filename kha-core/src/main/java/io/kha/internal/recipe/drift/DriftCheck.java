@@ -50,11 +50,11 @@ public final class DriftCheck extends NamedCheck implements ClassifyingCheck {
                         new RuntimeConfig(),
                         new Credentials(),
                         new RunningFlags(),
-                        new ExternalEtcdFlags(),
+                        new DangerousFlags(),
                         own,
                         new EditsByHand(),
                         new KubeletOverrides())
-                : List.of(new LostUnits(), new ExternalEtcdFlags(), own);
+                : List.of(new LostUnits(), new DangerousFlags(), own);
     }
 
     @Override

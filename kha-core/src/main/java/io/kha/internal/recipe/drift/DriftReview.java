@@ -4,7 +4,6 @@ import io.kha.Diagnostic;
 import io.kha.PlannedStep;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
@@ -13,7 +12,6 @@ import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reboot;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
-import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
@@ -57,15 +55,11 @@ public final class DriftReview {
                                 it.remedy().and(", and ", Remedy.RETRY))));
     }
 
-    /** Refuses a plan that would start a component from an invalid file. A restore starts all of them. A dangerous flag of etcd also keeps members from being added. */
+    /** Refuses a plan that would start a component from an invalid file. A restore starts all of them. */
     public static List<Diagnostic> invalid(Reviewer.Draft plan) {
         var fleet = plan.fleet();
         boolean restores = Trait.ENDS_RESTORE.isIn(plan.recipe());
         var rewrite = restores ? Remedy.RETRY.as("plan again, which recreates it") : LostFiles.APPLY;
-        boolean grows = plan.steps().stream()
-                .filter(StepId.KUBEADM_JOIN_STACKED::is)
-                .anyMatch(step -> !Known.orElse(
-                        () -> Roles.isMaster(fleet.seen(fleet.cluster().host(step.host()))), false));
         // Another master's manifest is refused even by an empty plan, which would otherwise pass for a repair.
         var copies = fleet.answering(fleet.cluster().masters()).stream()
                 .filter(_ -> !restores && Trait.PLACES_FILES_OF_FLAGS.isIn(plan.recipe()))
@@ -82,31 +76,33 @@ public final class DriftReview {
                 plan,
                 (seen, ops) -> InvalidFiles.on(seen, fleet, rewrite).stream()
                         .filter(_ -> HostScript.subjects("rebuild", ops).isEmpty())
-                        .map(it -> restores
-                                        || (it.path().equals(NodeFile.CONFIG) && restartsKubelet(ops))
-                                        || (grows
-                                                && new HarmfulFlags(seen, fleet)
-                                                        .ofDangerous()
-                                                        .contains(it))
+                        .map(it -> restores || (it.path().equals(NodeFile.CONFIG) && restartsKubelet(ops))
                                 ? Reported.error(fleet, seen.host().name(), it.sentence(), it.remedy())
                                 : Reported.warning(fleet, seen.host().name(), it.sentence(), it.remedy())));
-        return restores ? files : Lists.concat(files, ExternalEtcdFlags.refusals(plan));
+        return Lists.concat(files, DangerousFlags.review(plan));
     }
 
     private static boolean restartsKubelet(List<Op> ops) {
-        return changes("kubelet", ops)
-                || ops.stream().anyMatch(Reboot::is)
-                || Stream.of(Op.Unit.Action.RESTART, Op.Unit.Action.RESTART_NO_WAIT)
-                        .anyMatch(action -> ops.contains(new Op.Unit(Names.KUBELET, action)));
+        return changes("kubelet", ops) || ops.stream().anyMatch(Reboot::is);
     }
 
     private static boolean changes(String pod, List<Op> ops) {
         return !HostScript.subjects("upgrade", ops).isEmpty()
                 || (pod.equals("etcd")
                         && !HostScript.subjects("rotate-etcd", ops).isEmpty())
-                || Lists.only(Op.Exec.class, ops).stream()
-                        .flatMap(exec -> HostScript.effect(exec).stream())
-                        .anyMatch(effect -> effect.startsWith("restart ") && effect.contains(pod));
+                || restarts(pod, ops);
+    }
+
+    /** Whether one of the operations restarts a program, as a unit or by a script. */
+    static boolean restarts(String program, List<Op> ops) {
+        var units = Lists.only(Op.Unit.class, ops).stream()
+                .filter(it -> it.action() == Op.Unit.Action.RESTART || it.action() == Op.Unit.Action.RESTART_NO_WAIT)
+                .map(Op.Unit::name);
+        var scripted = Lists.only(Op.Exec.class, ops).stream()
+                .flatMap(exec -> HostScript.effect(exec).stream())
+                .filter(effect -> effect.startsWith("restart "))
+                .flatMap(effect -> Stream.of(effect.split(" ", -1)));
+        return Stream.concat(units, scripted).anyMatch(name -> name.matches("(kha-)?" + program + "(\\.service)?"));
     }
 
     public static List<Diagnostic> edited(Reviewer.Draft plan) {

@@ -140,7 +140,9 @@ final class EditsByHand implements Comparison {
         }
         var harmful = new HarmfulFlags(seen, fleet);
         var invalid = InvalidFiles.on(seen, fleet, LostFiles.APPLY);
-        var dangerous = harmful.dangerous().keySet();
+        var dangerous = DangerousFlags.on(seen, fleet.cluster()).stream()
+                .map(DangerousFlags::name)
+                .toList();
         var copies = harmful.ofOtherMasters(LostFiles.APPLY).stream()
                 .map(Drift::path)
                 .toList();

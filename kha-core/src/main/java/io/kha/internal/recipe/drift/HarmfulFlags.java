@@ -8,7 +8,6 @@ import io.kha.internal.checks.Judgement;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
-import io.kha.internal.recipe.state.MemberFlag;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.NodeShares;
@@ -28,28 +27,6 @@ import java.util.stream.Stream;
 record HarmfulFlags(Seen seen, Fleet fleet) {
     private boolean applies() {
         return NodeFile.areKnown(fleet.cluster()) && fleet.cluster().masters().contains(seen.host());
-    }
-
-    /** The dangerous flags and variables of a stacked etcd, by the names of their edits. */
-    Map<String, Judgement> dangerous() {
-        var all = new TreeMap<String, Judgement>();
-        if (applies() && fleet.cluster().etcd().isStacked()) {
-            MemberFlag.all(seen, fleet.cluster()).stream()
-                    .filter(MemberFlag::isDangerous)
-                    .forEach(it -> all.put((it.isVariable() ? StaticPod.VARIABLE : "") + it.name(), it.judgement()));
-        }
-        return all;
-    }
-
-    List<Drift> ofDangerous() {
-        var path = StackedEtcd.MANIFEST.path();
-        return dangerous().entrySet().stream()
-                .map(it -> new Drift(
-                        path,
-                        Drift.Kind.BROKEN,
-                        "has " + it.getKey() + ", so " + it.getValue().why(),
-                        new PutBack(path, seen, fleet).remedies("take " + it.getKey() + " out of the file")))
-                .toList();
     }
 
     /** The manifests that have a component listen at another master's address or advertise it, as a copy of that master's file does. */

@@ -35,7 +35,6 @@ final class InvalidFiles {
             var remedy = Remedies.of("correct it", LostFiles.orAnew(host, NodeFile.CONFIG, rewrite));
             all.add(new Drift(NodeFile.CONFIG, Drift.Kind.BROKEN, "is not valid YAML", remedy));
         }
-        var harmful = new HarmfulFlags(seen, fleet);
-        return Lists.concat(all, harmful.ofDangerous(), harmful.ofOtherMasters(rewrite));
+        return Lists.concat(all, new HarmfulFlags(seen, fleet).ofOtherMasters(rewrite));
     }
 }

@@ -28,15 +28,22 @@ import java.util.stream.Stream;
 public record MemberFlag(String source, String name, String value) {
     public static final String CONTAINER = "the container " + EtcdFolder.CONTAINER;
 
+    private static final String MANIFEST = Apiservers.manifest(Judgement.ETCD).path();
     private static final Read.Container IN_DOCKER = new Read.Container(EtcdFolder.CONTAINER);
+    private static final Read.Command UNIT = Read.command("systemctl", "cat", EtcdUnit.NAME);
+    /** A drop-in's path and text, as {@code systemctl cat} prints them. */
+    private static final Pattern DROP_IN = Pattern.compile("(?ms)^# (/\\S+\\.d/\\S+\\.conf)$(.*?)(?=^# /\\S+\\.d/\\S+\\.conf$|\\z)");
+
     private static final String VARIABLE = "ETCD_";
     // etcd also takes a flag with one dash, and systemd takes blanks around the equals sign.
     private static final Pattern SETTING =
             Pattern.compile("(?<![\\w-])((?:--?|ETCD_)\\w[\\w-]*)(?:\\h*=\\h*(?!-|ETCD_)[\"']?([^\\s\"']*))?");
 
-    /** The reads for an external member. */
     public static List<Read<?>> reads(Cluster cluster) {
-        var reads = new ArrayList<Read<?>>(List.of(EtcdFolder.read(cluster)));
+        if (cluster.etcd().isStacked()) {
+            return List.of(Read.text(MANIFEST));
+        }
+        var reads = new ArrayList<Read<?>>(List.of(EtcdFolder.read(cluster), UNIT));
         files(cluster).forEach(path -> reads.add(Read.text(path)));
         if (cluster.runtime().engine() == Engine.DOCKER) {
             reads.add(IN_DOCKER);
@@ -48,40 +55,40 @@ public record MemberFlag(String source, String name, String value) {
         return Lists.with(EtcdUnit.paths(cluster), EtcdUnit.ENVIRONMENT);
     }
 
-    /** All flags of a host's member. Those of a container are missing while Docker does not answer. */
-    public static List<MemberFlag> all(Seen seen, Cluster cluster) {
+    /** All flags of a host's member. Each source is read only when the stream gets to it, which saves round trips. */
+    public static Stream<MemberFlag> all(Seen seen, Cluster cluster) {
         if (cluster.etcd().isStacked()) {
             return ofPod(StaticPod.of(seen, Judgement.ETCD));
         }
-        var all = new ArrayList<MemberFlag>();
-        for (var path : files(cluster)) {
-            in(path, seen.text(path).replaceAll("(?m)^\\s*[#;].*", "")).forEach(all::add);
-        }
-        // Data without a unit may be that of a container which has yet to leave Docker.
-        if (cluster.runtime().engine() == Engine.DOCKER
-                || (seen.text(EtcdUnit.PATH).isEmpty()
-                        && seen.get(EtcdFolder.read(cluster)).exists())) {
-            Known.asked(() -> seen.get(IN_DOCKER)).stream()
-                    .flatMap(it -> Lists.concat(it.command(), it.environment()).stream())
-                    .flatMap(word -> in(CONTAINER, word))
-                    .forEach(all::add);
-        }
-        return all;
+        var dropIns = Stream.of(UNIT)
+                .flatMap(unit -> DROP_IN.matcher(seen.get(unit).out()).results())
+                .flatMap(it -> in(it.group(1), it.group(2)));
+        var files = files(cluster).stream().flatMap(path -> in(path, seen.text(path)));
+        return Stream.concat(Stream.concat(files, ofContainer(seen, cluster)), dropIns);
     }
 
-    private static List<MemberFlag> ofPod(StaticPod pod) {
-        var path = Apiservers.manifest(Judgement.ETCD).path();
+    /** Empty while Docker does not answer. Data without a unit may be that of a container which has yet to leave Docker. */
+    private static Stream<MemberFlag> ofContainer(Seen seen, Cluster cluster) {
+        return Stream.of(IN_DOCKER)
+                .filter(_ -> cluster.runtime().engine() == Engine.DOCKER
+                        || (seen.text(EtcdUnit.PATH).isEmpty()
+                                && seen.get(EtcdFolder.read(cluster)).exists()))
+                .flatMap(container -> Known.asked(() -> seen.get(container)).stream())
+                .flatMap(it -> Lists.concat(it.command(), it.environment()).stream())
+                .flatMap(word -> in(CONTAINER, word));
+    }
+
+    private static Stream<MemberFlag> ofPod(StaticPod pod) {
         return Stream.concat(
                         pod.flags().entrySet().stream()
-                                .map(it -> new MemberFlag(path, "--" + it.getKey(), it.getValue())),
+                                .map(it -> new MemberFlag(MANIFEST, "--" + it.getKey(), it.getValue())),
                         Lists.stream(pod.container().path("env"))
-                                .map(it -> new MemberFlag(path, asText(it.path("name")), asText(it.path("value"))))
-                                .filter(MemberFlag::isVariable))
-                .toList();
+                                .map(it -> new MemberFlag(MANIFEST, asText(it.path("name")), asText(it.path("value"))))
+                                .filter(MemberFlag::isVariable));
     }
 
     private static Stream<MemberFlag> in(String source, String text) {
-        return SETTING.matcher(text)
+        return SETTING.matcher(text.replaceAll("(?m)^\\s*[#;].*", ""))
                 .results()
                 .map(it -> new MemberFlag(source, it.group(1), Objects.requireNonNullElse(it.group(2), "")));
     }

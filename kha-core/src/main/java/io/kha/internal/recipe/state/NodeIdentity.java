@@ -50,10 +50,10 @@ public final class NodeIdentity {
 
     private static Optional<String> readName(Seen seen, Cluster cluster) {
         if (!seen.get(Roles.KUBELET).exists()) {
-            return Stream.of(seen)
-                    .filter(_ -> !cluster.etcd().isStacked()
-                            && seen.file(Notes.ETCD_FORMED).exists())
-                    .flatMap(member -> MemberFlag.all(member, cluster).stream())
+            if (cluster.etcd().isStacked() || !seen.file(Notes.ETCD_FORMED).exists()) {
+                return Optional.empty();
+            }
+            return MemberFlag.all(seen, cluster)
                     .filter(flag ->
                             flag.key().equalsIgnoreCase("name") && !flag.value().isEmpty())
                     .map(MemberFlag::value)
