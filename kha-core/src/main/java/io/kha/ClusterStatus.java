@@ -61,6 +61,11 @@ public record ClusterStatus(
      * Reads the result of {@link #toJson()}, also that of another version of kha. Unknown keys are ignored, and what an earlier version did
      * not write is unknown or empty.
      *
+     * <p>The result equals the original. A status that was stored without {@code health} has the state {@code UNKNOWN}.
+     * Each certificate's {@code pem} takes about 1 KB, and may be removed before the JSON is stored. Without it, as in
+     * the archive of {@code kha diagnose}, only {@link CertificateStatus#pem()} and
+     * {@link CertificateStatus#certificate()} are lost.
+     *
      * @throws KhaException if the text is not a status; the message says where
      */
     public static ClusterStatus read(String json) {

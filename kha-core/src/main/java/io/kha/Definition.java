@@ -98,6 +98,31 @@ public final class Definition {
      *
      * <p><b>Only for trusted definitions,</b> as {@link #read(Path)}. For others, use {@link DefinitionReader#edit}.
      *
+     * <p>These are the exact rules:
+     *
+     * <ul>
+     *   <li>A removed entry takes along the comments on its own lines. A comment line above it stays. Indentation and a
+     *       byte-order mark stay too.
+     *   <li>Existing lists and mappings keep their flow or block style, and JSON stays JSON. A new list is written in
+     *       brackets if it fits into one line. New values get quotes only if they need them.
+     *   <li>A chart's {@code oci://} address stays in one line. A new chart is written with {@code repository} and
+     *       {@code chart}.
+     *   <li>A host range grows if a new host continues it, and is split if a host in it is retired or changed.
+     *   <li>A new path is relative to the file. It begins with {@code ~/} in a hidden directory of your home. It stays
+     *       absolute if it shares no directory with the file, or if {@code ..} would lead out of a symbolic link.
+     *   <li>A secret's value is never written into the definition. A reference to a certificate or a text in a file
+     *       stays, and a new {@code ConfigFile.file} is written as its path.
+     *   <li>To add a host to an inherited list, kha repeats that list. To retire one, it adds the host to
+     *       {@code leaving}, and removes it only from the file's own lists. When it changes the masters, it also
+     *       repeats {@code name}. An inherited add-on or pool is removed by its name and the key {@code remove}. A
+     *       change that an overlay cannot express, such as another order of the base's add-ons, has to be made in the
+     *       base.
+     *   <li>The key of a setting that returns to its default is removed, or set to {@code null} if the base has it. An
+     *       emptied {@code workers}, {@code leaving}, {@code outForRepair}, {@code pools} or {@code hosts} of a pool
+     *       stays as {@code []} if it has a comment beside the key or above an entry.
+     *   <li>YAML anchors do no harm unless the edit changes a value that has one or comes from one.
+     * </ul>
+     *
      * @throws InvalidClusterException if the file's keys or values cannot be read
      * @throws KhaException with {@link ErrorCode#UNSUPPORTED} if the change cannot be made safely, such as one of a shared YAML anchor, or
      *     a new secret that no definition has named; with {@link ErrorCode#STALE_DEFINITION} if the cluster was read from this file, and
@@ -125,6 +150,10 @@ public final class Definition {
     /**
      * Returns the text of a file after a remedy's {@linkplain Fix.Action#EDIT edits}, which are made as by {@link #edit(Path, Cluster)}.
      * The remedy's other actions are left to you.
+     *
+     * <p>If an action lacks a value, build it with {@code Fix.Action.of}. The actions {@code add} and {@code merge}
+     * keep the items that a list already has. A correction that would be a guess, or could drop hosts, keys or a
+     * protection, is a {@code manual} action, and not an edit.
      *
      * @throws IllegalArgumentException if the fix has no edit, or an edit lacks a value or a host that you have to choose, or names an
      *     unknown host
@@ -157,6 +186,8 @@ public final class Definition {
      * from a file: it refers to the file that has the text, or else to a new one beside it.
      *
      * <p>The write is atomic. A symbolic link stays, as does the file's mode, and its owner and group if this user may set them.
+     *
+     * <p>A file in UTF-16 becomes UTF-8.
      *
      * @return the changed lines as a diff, without secrets; empty if the file defined this cluster already
      * @throws KhaException with {@link ErrorCode#STALE_DEFINITION} unless this cluster, or one that it was made from by {@link

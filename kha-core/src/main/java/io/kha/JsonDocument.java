@@ -9,6 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * An event, result or error of kha, which has one JSON form without secrets. The command prints that form, and a mapper of Jackson 2 or 3
  * writes it without any configuration. Later versions only add keys; the manual's page {@code reference/json.md} lists them.
+ *
+ * <p>Jackson writes the same form on the module path. It treats your own {@link Event} like any other class, and gives
+ * a subclass of {@link KhaException} kha's keys as well as its own properties.
+ *
+ * <p>A default mapper reads {@link ClusterStatus}, {@link Diagnostic}, {@link Fix} and {@link Fix.Action}, so they can
+ * be fields of your own records. It also reads a {@link Report}, and the records whose JSON has all their components,
+ * such as {@link Event.Began}. Records with time values need Jackson 3, or Jackson 2 with its Java 8 modules. Read a
+ * plan with {@code Plan.read}.
  */
 @JsonIgnoreProperties(
         ignoreUnknown = true) // a record is read back although its form has more keys than it has components

@@ -58,6 +58,11 @@ import java.util.function.Function;
  * <p><b>Hosts.</b> Connections stay open until a call with another definition, or {@link #close()}. Each call looks up the DNS names of hosts,
  * and an apply uses the addresses of its plan. A host whose name does not resolve is unreachable, and a name with an unusable address causes an
  * {@link InvalidClusterException}. Masters of another cluster cause the error {@link ErrorCode#OTHER_CLUSTER}.
+ *
+ * <p><b>Waiting.</b> The calls that do not wait for an apply run one at a time, with their own connections and threads.
+ * Every 12 seconds, an apply that waits for its turn tells the listeners of the {@code Kha}; its own listener gets
+ * events once it starts. When they are interrupted, a drill, {@code checkHosts} and {@code verifyDeeply} clean up
+ * first, so they can take longer to stop.
  */
 public final class Kha implements AutoCloseable {
     private final KhaSetup setup;
@@ -692,6 +697,11 @@ public final class Kha implements AutoCloseable {
          *
          * <p>The executor must run every task that it accepts; otherwise a call can wait forever. kha only notices dropped tasks of an
          * {@link java.util.concurrent.ExecutorService} that was shut down.
+         *
+         * <p>Supply platform threads: kha stops work by interrupting it, and interrupting a virtual thread that is
+         * blocked in a socket write closes the whole SSH connection. Leave spare threads for calls such as
+         * {@code status}, which run alongside an apply. If the executor runs tasks on the calling thread, a
+         * cancellation cannot stop a waiting task.
          */
         public Builder executor(Executor executor) {
             options.executor = Objects.requireNonNull(executor, "executor");
@@ -703,6 +713,9 @@ public final class Kha implements AutoCloseable {
          * event at a time, on the thread that made the call. While it blocks, reading calls go on, and the blocked thread delivers their
          * events afterwards. Its exceptions are logged, and stop no call. A listener that is given to
          * {@code apply} is called after this one.
+         *
+         * <p>For tracing, open a span on {@link Event.CallStarted}, and close it on the {@link Event.CallEnded} that
+         * has the same {@code run()}. Listeners see the SLF4J MDC of the calling thread.
          */
         public Builder listener(Consumer<? super RunEvent> listener) {
             options.listener = options.listener.andThen(listener);

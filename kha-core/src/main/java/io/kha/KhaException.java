@@ -90,7 +90,12 @@ public class KhaException extends RuntimeException implements JsonDocument {
         return Optional.ofNullable(summary);
     }
 
-    /** The kind of error. Among several errors, this is the code of the likely cause. */
+    /**
+     * The kind of error. Among several errors, this is the code of the likely cause.
+     *
+     * <p>If etcd has lost its quorum because two masters are off, the code is {@code host-unreachable}. If one host is
+     * off and another has a changed SSH host key, it is {@code host-key}, because no retry would fix that.
+     */
     public ErrorCode code() {
         return code;
     }

@@ -20,6 +20,15 @@ import java.util.stream.Stream;
  *
  * <p>A setter that takes a map adds to the entries that are there, and a method such as {@link Pool#withoutLabels Pool.withoutLabels} removes
  * entries. A setter that takes a list replaces the list. A plan warns of a dropped result of a setter, and of a list whose entries were replaced.
+ *
+ * <p>A plan also warns if a second value for {@code kubeadm}, {@code addons}, {@code images}, {@code pki} or
+ * {@code system} has replaced earlier settings. These warnings name the file and line, and refuse nothing. A list that
+ * only grows or only shrinks causes none. To replace a list on purpose, set an empty list first; for a section, set its
+ * defaults first. If several clusters share a base setting, build them all before you plan, or derive each variant
+ * where you build its cluster.
+ *
+ * <p>A function that is given a setting and drops the result of a setter on it causes an
+ * {@link IllegalArgumentException}.
  */
 public abstract class Setting implements Cloneable {
     /** The fields that make up the value of a class, so that a new field cannot be left out of the comparison. */

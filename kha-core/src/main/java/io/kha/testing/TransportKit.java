@@ -42,6 +42,28 @@ import java.util.function.BiConsumer;
  *
  * <p>The host may be in use. The kit holds kha's lock, writes to a new directory in {@code /var/tmp} which it removes, and listens on the
  * host's loopback for at most a minute. It touches no unit, package or image.
+ *
+ * <p>Listening needs perl or python3 on the host. The directory is also removed after a failed check, and so are the
+ * lock files if the host had no {@code /var/lib/kha} before. If the transport is too broken for that, a suppressed
+ * exception names the directory.
+ *
+ * <p>The checks require the following:
+ *
+ * <ul>
+ *   <li>commands: Commands run as root. Arguments, standard output, standard error and the exit status arrive
+ *       unchanged.
+ *   <li>lock: A second run cannot lock the host, and the lock's holder can acquire it again.
+ *   <li>files: Uploads and a command's standard input arrive unchanged, and can be read back.
+ *   <li>operations: A batch stops at the first failed operation, but still performs its reads. The {@code Watch}
+ *       receives each result.
+ *   <li>tunnels: Data passes in both directions, and the client notices when the server closes the connection. A closed
+ *       port is reported as {@code UNREACHABLE}.
+ *   <li>interrupt, close: An interrupt or {@code close()} stops a running batch within ten seconds.
+ *   <li>takeover: After a takeover, the previous holder can neither write nor acquire the lock again.
+ * </ul>
+ *
+ * <p>If you implement {@code Connection} yourself, you also need tests for operations on systemd units, packages and
+ * images, and for commands that outlive the connection.
  */
 public final class TransportKit {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -20,6 +20,19 @@ import org.jspecify.annotations.Nullable;
  * A transport through a client program that starts a command on a host, such as {@code ssh} or {@code docker exec}. kha adds sudo, locks,
  * uploads and tunnels. The client must pass standard input and output on unchanged and at once, without a terminal, and end when its
  * connection is dead. Several run at a time, also for one host. Immutable and thread-safe; the given functions must be thread-safe too.
+ *
+ * <p>When the client fails, the {@link TransportException} has its output, and one of these kinds:
+ *
+ * <ul>
+ *   <li>{@code HOST_KEY} if OpenSSH rejects the host key.
+ *   <li>{@code AUTHENTICATION} if OpenSSH fails to authenticate.
+ *   <li>{@code REFUSED} if the client is not installed, the account has expired or has no shell, or sudo refuses.
+ *   <li>{@code PROTOCOL} if the client allocates a terminal, or does not forward standard input.
+ *   <li>{@code UNREACHABLE} if the client fails in another way, or does not start the command in time.
+ * </ul>
+ *
+ * <p>If the connection is lost and the host never notices, an interrupted upload holds the host's lock until its
+ * timeout, and kha waits for that.
  */
 @CheckReturnValue
 public final class CommandTransport implements Transport {

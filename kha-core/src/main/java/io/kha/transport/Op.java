@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * An operation on a host or on the Kubernetes API, as data. Immutable.
  *
  * <p>Operations can be repeated: executing one twice has the same effect as executing it once. Only {@link Exec} depends on its program.
+ *
+ * <p>A step or a transport may rebuild one of kha's operations. If it copies all record components, including the
+ * {@code notes} of a command or a wait, the copy keeps the original's retries and its effects in the plan.
  */
 public sealed interface Op {
 
