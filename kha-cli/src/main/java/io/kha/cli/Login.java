@@ -49,7 +49,7 @@ final class Login {
     @Option(
             names = "--inventory",
             paramLabel = "FILE",
-            description = "Read SSH users, keys and jump hosts from this Ansible inventory.")
+            description = "Read SSH users, keys and addresses from this Ansible inventory.")
     private @Nullable Path inventory;
 
     @Option(names = "--known-hosts", paramLabel = "FILE", description = "A known_hosts file. Default: OpenSSH's files.")

@@ -57,7 +57,7 @@ class GeneratedPagesTest {
         var page = new StringBuilder("""
                 # Error codes
 
-                Every error and warning has one of these codes. A code keeps its name and meaning. Later versions may add codes, and give an error a more exact one. [The guide](../guides/java/errors.md) shows how a program uses them.
+                Every error and warning has one of these codes. A code keeps its name and meaning. Later versions may add codes, and give an error a more exact one. [The guide](../guides/java/embedding.md#handling-errors) shows how a program uses them.
 
                 | code | a retry can help | meaning |
                 |---|---|---|

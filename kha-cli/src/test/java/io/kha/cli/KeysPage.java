@@ -15,7 +15,7 @@ final class KeysPage {
     private static final String HEAD = """
             # Keys of the file
 
-            Every key of `cluster.yaml`. [The definition](definition.md) has an example, and the same in Java.
+            Every key of `cluster.yaml`. [The definition](../guides/build/definition.md) has an example, and the same in Java.
 
             `a.b` is the key `b` within `a`, `a[]` is each entry of a list, and `a.*` each value of a mapping whose keys you choose. \
             A required key is needed only if you write the mapping that has it. A duration is written as `90s`, `10m` or `1d12h`. \

@@ -143,7 +143,7 @@ final class KubeadmSettings {
             .key(
                     "kubelet",
                     "{maxPods: 200}",
-                    "KubeletConfiguration fields for all nodes. They override kha's defaults. kha warns about unknown fields and values of the wrong type.",
+                    "KubeletConfiguration fields for all nodes. They override kha's defaults. kha warns about unknown fields, and refuses values of the wrong type.",
                     FieldsCodec.CODEC,
                     Kubeadm::kubelet,
                     Kubeadm::kubelet)
