@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../kha-core/src/main/resources/io/kha/cluster.schema.json
-# A cluster with load balancer addresses, ingress, metrics and local volumes: see docs/guides/build/platform.md.
+# A cluster with load balancer addresses, ingress, metrics and local volumes: see docs/guides/build/addons.md.
 name: apps
 kubernetes: 1.34.3
 masters: [192.168.60.71, 192.168.60.72, 192.168.60.73]

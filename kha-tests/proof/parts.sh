@@ -43,7 +43,7 @@ each_part() {
   "$1" check 4 "the check of hosts names a closed UDP port, missing VRRP and a small MTU" hosts newest HostCheckTest
   "$1" deep-verify 5 "the deep verify of a hardened cluster, whole and broken" hosts MASTERS=1 WORKERS=2 newest DeepVerifyTest
   "$1" secrets 4 "no secret is seen during a bring-up" audited hosts newest SecretsTest
-  "$1" first-program 3 "the program of docs/reference/definition.md, with flannel" with flanneld,flannel hosts newest FirstProgramTest
+  "$1" first-program 3 "the example FirstProgram, with flannel" with flanneld,flannel hosts newest FirstProgramTest
   "$1" tutorial 21 "docs/tutorial.md as it is written, from a local site and registry" with "$flannel" with_command upgrades 1.33.4 1.34.3 TutorialTest WORKERS=2
   "$1" init 40 "the file of kha init with binaries near the defaults: upgraded with its etcd, power cut, two masters lost, rolled back" with "$defaults" with_command upgrades 1.33.4 1.34.3 InitOnHostsTest
   "$1" crictl 3 "Kubernetes 1.30, whose images are pulled by a real crictl" with crictl with_command hosts MASTERS=1 WORKERS=1 1.30.3 DownloadsOnHostsTest

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # root is lib.sh's, and release_check is parts.sh's
-# The record of each part's last pass, and the marks that docs/reference/support.md takes from it.
+# The record of each part's last pass, and the marks that kha-tests/tested.md takes from it.
 record=$root/kha-tests/proof/passed.tsv
-support=$root/docs/reference/support.md
+support=$root/kha-tests/tested.md
 code=(. ':!*.md' ':!docs' ":!${record#"$root"/}")
 
 recorded() { awk -v part="$1" -v column="$2" '$1 == part { print $column }' "$record"; } # PART 2|3|4: its commit, time or minutes

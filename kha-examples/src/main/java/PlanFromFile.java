@@ -5,12 +5,10 @@ import io.kha.testing.SimulatedFleet;
 void main(String[] args) {
     var file = Path.of(args.length > 0 ? args[0] : "kha-examples/cluster.yaml");
     try {
-        // tag::file[]
         var cluster = Definition.read(file);
         try (var kha = Kha.over(SimulatedFleet.of(cluster))) { // hosts in memory
             IO.print(kha.plan(cluster).diff());
         }
-        // end::file[]
     } catch (InvalidClusterException e) {
         System.err.println(e.getMessage());
         System.exit(1);

@@ -1,5 +1,4 @@
 // The first program, pasted in JShell, on hosts in memory.
-// tag::cluster[]
 var cluster = Cluster.of("prod", c -> c
     .kubernetes("1.36.2")
     .masters("192.168.60.71", "192.168.60.72", "192.168.60.73")
@@ -10,12 +9,9 @@ var cluster = Cluster.of("prod", c -> c
 var kha = Kha.over(SimulatedFleet.of(cluster))
 var plan = kha.plan(cluster)
 IO.println(plan.summary())
-// end::cluster[]
-// tag::apply[]
 kha.apply(plan).orThrow()
 IO.println(kha.verify(cluster).orThrow())
 var newer = cluster.with(c -> c.kubernetes("1.37.0"))
 IO.println(kha.plan(newer))
 kha.close()
-// end::apply[]
 /exit

@@ -257,7 +257,7 @@ class DefinitionFilesTest {
                 "203.0.113.22", prod.ssh().hosts().get("worker-2").address().orElseThrow());
         assertEquals(5, prod.hosts().size());
         assertEquals(2, Definition.read(EXAMPLE.resolve("staging.yaml")).hosts().size());
-        var page = Files.readString(Path.of("../docs/guides/build/environments.md"));
+        var page = Files.readString(Path.of("../docs/guides/build/definition.md"));
         for (var name : List.of("base.yaml", "staging.yaml", "prod.yaml")) {
             assertTrue(page.contains(Files.readString(EXAMPLE.resolve(name))), name);
         }

@@ -174,7 +174,7 @@ class PoolTest {
     @Test
     void theManualsDefinitionIsReadAndWrittenAgain() throws IOException {
         var cluster = Definition.parse(
-                Files.readString(Path.of("../docs/guides/build/pools.md")).split("```(yaml)?", -1)[1]);
+                Files.readString(Path.of("../docs/guides/build/hosts.md")).split("```(yaml)?", -1)[1]);
         assertTrue(cluster.mastersRunPods());
         assertEquals(
                 List.of(new Taint("example.org/gpu", "true", "NoSchedule")),

@@ -55,7 +55,7 @@ class SystemNamesTest {
     @Test
     void theManualsExampleHasStorageInOnePool() throws IOException {
         var cluster = Definition.parse(
-                Files.readString(Path.of("../docs/guides/build/system.md")).split("```(yaml)?", -1)[1]);
+                Files.readString(Path.of("../docs/guides/build/hosts.md")).split("```(yaml)?", -1)[1]);
         var system = cluster.node(cluster.workers().getFirst()).system();
         assertEquals(List.of("nfs-utils", "iscsi-initiator-utils"), system.rhelPackages());
         assertEquals(Map.of("fs.inotify.max_user_instances", "8192"), system.sysctl());

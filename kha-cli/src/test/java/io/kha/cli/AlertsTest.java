@@ -80,7 +80,7 @@ class AlertsTest {
                             .contains(
                                     "kha_findings{check=\"own/\\\"a\\\\b\\\"\",cluster=\"prod\",severity=\"warning\"} 2\n"),
                     drifted::toString);
-            var page = Files.readString(Path.of("../docs/guides/operate/metrics.md"));
+            var page = Files.readString(Path.of("../docs/guides/operate/ci.md"));
             drifted.samples().forEach(it -> assertTrue(page.contains("`" + it.name() + "`"), it::name));
 
             var upgraded = Definition.parse(CLUSTER.replace("1.36.2", "1.36.4"));

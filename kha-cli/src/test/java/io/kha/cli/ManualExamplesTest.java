@@ -22,6 +22,14 @@ import tools.jackson.databind.ObjectMapper;
 /** Every command and all YAML of the manual is parsed. docs/contributing/manual.md has the conventions. */
 class ManualExamplesTest {
     private static final Path ROOT = Path.of("..");
+    private static final List<String> PAGES_OUTSIDE_DOCS = List.of(
+            "README.md",
+            "CHANGELOG.md",
+            "kha-examples/README.md",
+            "kha-examples/service/README.md",
+            "kha-examples/src/main/java/io/kha/examples/temporal/README.md",
+            "kha-tests/tested.md",
+            "kha-tests/tested-failures.md");
 
     private static ShellExamples shell;
     private static YamlExamples yaml;
@@ -34,7 +42,8 @@ class ManualExamplesTest {
 
     @Test
     void examples_areValid() throws IOException {
-        var pages = new ArrayList<>(List.of(ROOT.resolve("README.md"), ROOT.resolve("CHANGELOG.md")));
+        var pages = new ArrayList<Path>();
+        PAGES_OUTSIDE_DOCS.forEach(page -> pages.add(ROOT.resolve(page)));
         try (var files = Files.walk(ROOT.resolve("docs"))) {
             files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
         }

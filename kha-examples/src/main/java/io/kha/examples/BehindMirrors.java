@@ -28,12 +28,10 @@ final class BehindMirrors {
                         .images(i -> i.repository("registry.example.org/k8s")
                                 .mirror("docker.io", "https://docker.example.org"))
                         .kubeadm(k -> k.kubectlUsers("root")) // has a kubeconfig on the master
-                        // tag::system[]
                         .system(s -> s.repository(docker) // a file such as docker-ce.repo
                                 .update() // once, before a host becomes part of the cluster
                                 .selinuxPermissive()
                                 .firewallOff())
-                // end::system[]
                 );
     }
 

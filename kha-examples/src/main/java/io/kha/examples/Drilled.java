@@ -17,13 +17,11 @@ final class Drilled {
     private Drilled() {}
 
     static DrillReport drilled(Kha kha, Cluster cluster, Path page) throws IOException {
-        // tag::drill[]
         var drill = kha.drill(cluster);
         System.out.println(drill); // what will be stopped
         var report = kha.run(drill);
         System.out.println(report); // who took over
         Files.writeString(page, report.toHtml());
-        // end::drill[]
         return report;
     }
 
@@ -47,12 +45,10 @@ final class Drilled {
     }
 
     static void drawn(Transport transport, Cluster cluster, Path page) throws IOException {
-        // tag::timeline[]
         var timeline = Timeline.create();
         try (var kha = Kha.over(transport, options -> options.listener(timeline))) {
             kha.apply(kha.plan(cluster)).orThrow();
         }
         Files.writeString(page, timeline.toHtml());
-        // end::timeline[]
     }
 }

@@ -1,6 +1,5 @@
 package io.kha.examples;
 
-import io.kha.Absent;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Cni;
@@ -23,7 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Programs of the pages under docs: one for real hosts, on the lab's addresses, and what to do when not all is well. */
+/** A program for real hosts, on the lab's addresses, and snippets for a running cluster. */
 public final class FirstProgram {
     private FirstProgram() {}
 
@@ -55,7 +54,6 @@ public final class FirstProgram {
 
     public static Cluster cluster(Path key, Path etcd) {
         // spotless:off
-        // tag::first[]
         var cluster = Cluster.of("prod", c -> c
                 .kubernetes("1.36.2")
                 .programs(Programs.apt(a -> a.key(key)))
@@ -64,7 +62,6 @@ public final class FirstProgram {
                 .etcd(Etcd.external().programs(etcd)) // members: the masters, unless named
                 .endpoint(Endpoint.vip("192.168.60.80").port(8443).keepalived().nginx())
                 .network(Cni.flannel("10.244.0.0/16")));
-        // end::first[]
         // spotless:on
         return cluster;
     }
@@ -89,20 +86,16 @@ public final class FirstProgram {
     }
 
     static ClusterStatus status(Kha kha, Cluster cluster) {
-        // tag::status[]
         var status = kha.status(cluster);
         System.out.println(status);
         status.leader(Leader.VIP).host().ifPresent(host -> System.out.println(host + " holds the VIP"));
         status.hosts().stream().filter(host -> !host.ready().orElse(false)).forEach(System.out::println);
-        // end::status[]
         return status;
     }
 
     static void metrics(Kha kha, Cluster cluster, Path file) throws IOException {
-        // tag::metrics[]
         var metrics = Metrics.of(kha.status(cluster)).with(kha.verify(cluster));
         metrics.with(kha.plan(cluster)).write(file);
-        // end::metrics[]
     }
 
     static Ssh behindBastion() {
@@ -116,9 +109,7 @@ public final class FirstProgram {
     }
 
     static Cluster grown(Cluster cluster) {
-        // tag::grown[]
         var grown = cluster.with(c -> c.addWorkers("192.168.60.82"));
-        // end::grown[]
         return grown;
     }
 
@@ -128,25 +119,6 @@ public final class FirstProgram {
         System.out.println(command.text().revealText());
         // end::join[]
         return command;
-    }
-
-    static void without(Kha kha, Cluster cluster) {
-        // tag::absent[]
-        kha.apply(kha.plan(cluster, Absent.hosts("ip-192-168-60-73"))).orThrow();
-        // end::absent[]
-    }
-
-    static void held(Kha kha, Cluster cluster) {
-        // tag::held[]
-        kha.takeOver(cluster);
-        kha.apply(kha.plan(cluster)).orThrow();
-        // end::held[]
-    }
-
-    static void ticket(Kha kha, Cluster cluster) {
-        // tag::diagnose[]
-        System.out.println(kha.diagnose(cluster, Path.of("diagnosis.zip")));
-        // end::diagnose[]
     }
 
     static Kha own(Ssh ssh, Step step) {

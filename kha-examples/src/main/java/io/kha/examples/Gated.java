@@ -24,10 +24,8 @@ final class Gated {
             }
         }))));
         // end::gated[]
-        // tag::window[]
         var window = MaintenanceWindow.parse("22:00-04:00", ZoneId.of("Europe/Berlin"));
         var outcome = kha.apply(kha.plan(gated), Progress.console(), Cancellation.outside(window));
-        // end::window[]
         // spotless:on
         return outcome;
     }

@@ -16,10 +16,4 @@ final class InGit {
         // end::edit[]
         // spotless:on
     }
-
-    static void upgradeAChart(Path file) throws IOException {
-        // tag::chart[]
-        Definition.write(file, Definition.read(file).with(c -> c.chartVersion("shop", "2.5.0")));
-        // end::chart[]
-    }
 }

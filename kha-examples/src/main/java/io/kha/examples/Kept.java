@@ -13,18 +13,10 @@ final class Kept {
     /** Definitions that each follow from the given one. */
     static List<Cluster> changes(Cluster cluster) {
         // spotless:off
-        // tag::upgraded[]
         var upgraded = cluster.with(c -> c.kubernetes("1.37.0").maintenance(m -> m.maxUnavailable("25%")));
-        // end::upgraded[]
-        // tag::shrunk[]
         var shrunk = cluster.with(c -> c.retire("192.168.60.82"));
-        // end::shrunk[]
-        // tag::replaced[]
         var replaced = cluster.with(c -> c.replace("192.168.60.71", Host.of("192.168.60.74")));
-        // end::replaced[]
-        // tag::updated[]
         var updated = cluster.with(c -> c.maintenance(m -> m.hostUpdate("2026-12")));
-        // end::updated[]
         // spotless:on
         return List.of(upgraded, shrunk, replaced, updated);
     }
@@ -40,11 +32,9 @@ final class Kept {
     }
 
     static void reset(Kha kha, Cluster cluster) {
-        // tag::reset[]
         var reset = kha.planHostReset(cluster, "ip-192-168-60-81");
         System.out.print(reset.diff());
         kha.apply(reset).orThrow();
         kha.apply(kha.planReset(cluster)).orThrow(); // destroys the cluster and its data
-        // end::reset[]
     }
 }

@@ -1,7 +1,6 @@
 package io.kha.examples;
 
 import io.kha.Cluster;
-import io.kha.Cni;
 import io.kha.Kha;
 import io.kha.k8s.Application;
 import io.kha.k8s.ClusterClient;
@@ -35,12 +34,5 @@ final class Shop {
                 .after("dns/spread", KubernetesApi.smoke("nginx:1.29"), _ -> List.of(Fleet.API));
         // end::smoke[]
         return recipe;
-    }
-
-    static Cni cilium() {
-        // tag::cilium[]
-        var network = Cni.cilium("10.244.0.0/16", "1.19.6").chart(c -> c.values(Path.of("cilium.yaml")));
-        // end::cilium[]
-        return network;
     }
 }

@@ -10,7 +10,6 @@ import io.kha.Definition;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Hosts;
-import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Secret;
@@ -29,7 +28,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -214,7 +212,7 @@ class ReadmeTest {
             var drill = Drilled.withHosts(
                     kha, cluster, host -> fleet.crash(fleet.host(host)), host -> fleet.boot(fleet.host(host)));
             kha.run(drill).orThrow();
-            var page = Files.readString(Path.of("../docs/guides/operate/drill.md"));
+            var page = Files.readString(Path.of("../docs/guides/operate/health.md"));
             var builders = new ArrayList<Cluster.Builder>();
             var _ = cluster.with(builders::add);
             var shown = kha.drill(builders.getFirst().build(Wording.COMMAND)).toString();
@@ -232,7 +230,7 @@ class ReadmeTest {
                     .map(line -> line.isEmpty() ? "" : "    " + line)
                     .toList();
             assertTrue(
-                    Files.readString(Path.of("../docs/guides/operate/status.md"))
+                    Files.readString(Path.of("../docs/guides/operate/health.md"))
                             .contains(String.join("\n", shown)),
                     status);
         }
@@ -263,21 +261,14 @@ class ReadmeTest {
     }
 
     @Test
-    void definition_isPlanned_andItsMistakesAreShown(@TempDir Path folder) throws IOException {
+    void definition_isShownAndPlanned() throws IOException {
         var example = Path.of("cluster.yaml");
-        var text = Files.readString(example);
-        var page = Files.readString(Path.of("../docs/reference/definition.md"));
-        assertEquals(List.of(text), blocks(page, "yaml"));
+        var page = Files.readString(Path.of("../docs/guides/build/definition.md"));
+        assertEquals(Files.readString(example), blocks(page, "yaml").getFirst());
         var cluster = Definition.read(example);
         try (var kha = Kha.over(SimulatedFleet.of(cluster))) {
             assertEquals(List.of(), kha.plan(cluster).errors());
         }
-
-        var wrong = Files.writeString(
-                folder.resolve("cluster.yaml"), text.replace("1.36.2", "1.36").replace("workers", "wokers"));
-        var thrown = Assertions.assertThrows(InvalidClusterException.class, () -> Definition.read(wrong));
-        var shown = thrown.getMessage().replace(folder + "/", "").indent(4);
-        assertTrue(page.contains(shown), shown);
     }
 
     @Test
@@ -295,28 +286,10 @@ class ReadmeTest {
 
     @Test
     void images_areThoseOfFlannel() throws IOException {
-        var page = Files.readString(Path.of("../docs/guides/build/offline.md"));
+        var page = Files.readString(Path.of("../docs/guides/build/downloads.md"));
         for (var image : List.of(Flannel.image(TWO), Flannel.pluginImage(TWO), KubeRouter.IMAGE)) {
             assertTrue(page.contains("`" + image + "`"), image);
         }
-    }
-
-    @Test
-    void error_isWhatTheLibrarySays() throws IOException {
-        var e = Assertions.assertThrows(
-                InvalidClusterException.class,
-                () -> Cluster.of(
-                        "prod",
-                        c -> c.kubernetes("1.36.2")
-                                .programs(io.kha.Programs.present())
-                                .masters("192.168.60.71", "192.168.60.72")
-                                .endpoint(
-                                        Endpoint.vip("192.168.60.80").on("eth0").port(8443))
-                                .network(Cni.flannel("10.244.0.0/16"))));
-        var shown = e.getMessage().lines().map(line -> "    " + line).toList();
-        assertTrue(
-                Files.readString(Path.of("../docs/reference/definition.md")).contains(String.join("\n", shown)),
-                e.getMessage());
     }
 
     /** Runs a source file with the {@code java} launcher, checks its exit status, and returns its output. */
@@ -345,7 +318,14 @@ class ReadmeTest {
 
     private static List<Path> pages() throws IOException {
         var pages = new ArrayList<>(files(Path.of("..", "docs"), ".md"));
-        pages.add(README);
+        pages.addAll(List.of(
+                README,
+                Path.of("../CHANGELOG.md"),
+                Path.of("README.md"),
+                Path.of("service/README.md"),
+                Path.of("src/main/java/io/kha/examples/temporal/README.md"),
+                Path.of("../kha-tests/tested.md"),
+                Path.of("../kha-tests/tested-failures.md")));
         return pages;
     }
 

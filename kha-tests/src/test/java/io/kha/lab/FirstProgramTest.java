@@ -8,13 +8,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The program at the top of docs/reference/definition.md, as it stands there but for the version, on bare hosts: with flannel. */
+/** Runs the example {@link FirstProgram} on bare hosts, with flannel. */
 @Tag("proof")
 @Tag("bare")
 class FirstProgramTest extends OnTheLab {
     @Test
-    void doesWhatThePageSays() {
-
+    void buildsTheCluster() {
         assertTrue(!kha.plan(cluster).isEmpty(), "this lab is not bare");
         FirstProgram.main(new String[0]);
 

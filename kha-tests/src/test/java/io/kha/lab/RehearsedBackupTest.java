@@ -86,7 +86,7 @@ class RehearsedBackupTest extends OnTheLab {
 
     /** The job of the manual, in this test's folder. */
     private static String nightlyJob() throws IOException {
-        return Files.readString(Path.of("../docs/guides/recover/rehearsal.md"))
+        return Files.readString(Path.of("../docs/guides/recover/backups.md"))
                 .split("## A nightly job", -1)[1]
                 .split("```(sh)?", -1)[1]
                 .replaceAll("/srv/prod|/var/lib/prometheus/node-exporter", ".")

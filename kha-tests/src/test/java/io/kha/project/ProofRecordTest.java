@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code bin/proof} in a repository of its own, with parts that only note that they ran. */
 @Tag("slow")
 class ProofRecordTest {
-    private static final String SUPPORT = "docs/reference/support.md";
+    private static final String SUPPORT = "kha-tests/tested.md";
     private static final String RECORD = "kha-tests/proof/passed.tsv";
     private static final String PARTS = """
             release_check=(one two)

@@ -13,11 +13,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Every test that the pages on reliability, security and tested failures name is there. */
+/** Every test that kha-tests/tested-failures.md names is there. */
 class ReliabilityTest {
     private static final Path ROOT = Path.of("..");
-    private static final List<String> PAGES = List.of(
-            "docs/explanation/reliability.md", "docs/explanation/security.md", "docs/reference/tested-failures.md");
+    private static final Path PAGE = Path.of("tested-failures.md");
     private static final Pattern NAMED = Pattern.compile("`(\\w+Test)(?:\\.(\\w+))?`|`(steps/[\\w/.-]+)`");
 
     private static final Pattern TEST =
@@ -29,13 +28,11 @@ class ReliabilityTest {
         var missing = new ArrayList<String>();
         var named = 0;
         var sources = sources();
-        for (var document : PAGES) {
-            var matcher = NAMED.matcher(Files.readString(ROOT.resolve(document)));
-            while (matcher.find()) {
-                named++;
-                if (!there(sources, matcher.group(1), matcher.group(2), matcher.group(3))) {
-                    missing.add(document + ": " + matcher.group());
-                }
+        var matcher = NAMED.matcher(Files.readString(PAGE));
+        while (matcher.find()) {
+            named++;
+            if (!there(sources, matcher.group(1), matcher.group(2), matcher.group(3))) {
+                missing.add(matcher.group());
             }
         }
         assertEquals(List.of(), missing);

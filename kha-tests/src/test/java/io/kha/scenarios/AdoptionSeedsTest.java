@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Adopts a cluster of kubeadm that has random {@link GuideEdit}s, and then grows, upgrades, renews and restores it.
  *
- * <p>docs/reference/tested-failures.md has the options that choose seeds and edits.
+ * <p>kha-tests/tested-failures.md has the options that choose seeds and edits.
  */
 @Tag("slow")
 class AdoptionSeedsTest {

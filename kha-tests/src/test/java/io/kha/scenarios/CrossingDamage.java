@@ -18,7 +18,7 @@ final class CrossingDamage {
 
     private static final List<String> MOUNTS = List.of("/", "/var/lib/kubelet", "/var/lib/etcd");
 
-    /** The files that docs/guides/recover/node-files.md promises to recreate. */
+    /** The files that docs/guides/operate/drift.md promises to recreate. */
     private static final Pattern NEEDED = Pattern.compile(
             "/etc/kubernetes/(manifests/[^./]+\\.yaml|pki/.+\\.(crt|key|pub)"
                     + "|(admin|kubelet|scheduler|controller-manager)\\.conf)|/var/lib/kubelet/(.*config.yaml|kubeadm-flags.env)"

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Stops each operation at a seeded point, lets a second event happen, and follows kha's remedies until the cluster is healthy.
  *
- * <p>docs/reference/tested-failures.md has the options that choose pairs and seeds.
+ * <p>kha-tests/tested-failures.md has the options that choose pairs and seeds.
  */
 class CrossingTest {
 

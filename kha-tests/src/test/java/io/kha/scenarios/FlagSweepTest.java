@@ -40,7 +40,7 @@ class FlagSweepTest {
                     "the kubelet does not start, and the first remedy is to read its log",
             "kubelet node-ip=10.0.0.11", "no note has a kubelet's own address to compare with");
 
-    /** The edits that verify does not report, with the reason. docs/reference/drift.md names them too. */
+    /** The edits that verify does not report, with the reason. docs/guides/operate/drift.md names them too. */
     private static final Map<String, String> UNREPORTED = Map.of(
             "etcd (name|initial-cluster)=.*", "a member with data takes its identity and its peers from that data",
             "kube-controller-manager cluster-name=.*",

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The parts and tests that docs/reference/support.md names exist, and kha refuses what that page calls refused. */
+/** The parts and tests that kha-tests/tested.md names exist, and kha refuses what that page calls refused. */
 class SupportPageTest {
     private static final Path ROOT = Path.of("..");
     private static final List<Host> HOSTS = Hosts.range("10.0.0.1", 2);
@@ -80,7 +80,7 @@ class SupportPageTest {
     private static List<Row> rows() throws IOException {
         var rows = new ArrayList<Row>();
         for (var block :
-                Files.readString(ROOT.resolve("docs/reference/support.md")).split("\n\n", -1)) {
+                Files.readString(ROOT.resolve("kha-tests/tested.md")).split("\n\n", -1)) {
             var lines = block.lines()
                     .map(line -> List.of(line.replaceAll("\\(.*?\\)|\\*\\*", "").split(" *\\| *", -1)))
                     .toList();

@@ -116,11 +116,9 @@ final class KhaActivities implements ClusterActivities {
 
     /** A lock is waited for, and not taken over: its holder may be a person, and that of a dead worker ends by itself. */
     static ApplicationFailure failure(KhaException e) {
-        // tag::retry[]
         return e.retryable()
                 ? ApplicationFailure.newFailure(e.getMessage(), e.code().id())
                 : ApplicationFailure.newNonRetryableFailure(
                         e.getMessage(), e.code().id());
-        // end::retry[]
     }
 }

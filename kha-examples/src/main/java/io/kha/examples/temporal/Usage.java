@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The calls that docs/guides/java/orchestrating.md shows. */
+/** The calls that the README of this package shows. */
 public final class Usage {
     private Usage() {}
 
