@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,7 +135,7 @@ class RandomEditsTest {
     /** Those that need only manifests, values and passwords beside them. */
     private List<String> definitionsOfTheManual() throws IOException {
         var blocks = new ArrayList<String>();
-        try (var pages = Files.walk(Path.of("../docs"))) {
+        try (var pages = Stream.concat(Stream.of(Path.of("../README.md")), Files.walk(Path.of("../docs")))) {
             for (var page :
                     pages.filter(it -> it.toString().endsWith(".md")).sorted().toList()) {
                 BLOCK.matcher(Files.readString(page)).results().forEach(it -> blocks.add(it.group(1)));
