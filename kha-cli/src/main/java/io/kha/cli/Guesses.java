@@ -61,13 +61,13 @@ final class Guesses {
     /** Explains a word that is neither an option nor a command. picocli gives only its index. */
     static Optional<String> extraArgument(CommandLine.ParameterException e) {
         var command = e.getCommandLine().getCommandSpec();
-        if (!(e instanceof CommandLine.UnmatchedArgumentException extra)
-                || extra.isUnknownOption()
-                || command.parent() == null) {
+        if (!(e instanceof CommandLine.UnmatchedArgumentException extra) || extra.isUnknownOption()) {
             return Optional.empty();
         }
         return extra.getUnmatched().stream().findFirst().map(word -> {
-            var fact = command.qualifiedName() + " does not take the argument '" + word + "'";
+            var fact = command.parent() == null
+                    ? "kha has no command '" + word + "'"
+                    : command.qualifiedName() + " does not take the argument '" + word + "'";
             return word.matches("(?i).*\\.(ya?ml|json)") && command.optionsMap().containsKey("--file")
                     ? fact + ". If that is the definition, write `--file " + word + "`"
                     : fact;

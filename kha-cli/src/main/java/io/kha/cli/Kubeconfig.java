@@ -30,7 +30,7 @@ final class Kubeconfig extends ClusterCommand {
     /** Begins the file of a simulated cluster. kubectl and kha drop the comment when they add a real cluster. */
     private static final String SIMULATED = "# For simulated hosts, which only kha can reach.\n";
 
-    @Parameters(paramLabel = "KUBECONFIG", description = "The file to write, or - for standard output.")
+    @Parameters(paramLabel = "OUTPUT_FILE", description = "The kubeconfig file to write, or - for standard output.")
     private Path target = Path.of("");
 
     @ArgGroup(exclusive = false)

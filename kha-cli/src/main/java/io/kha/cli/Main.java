@@ -39,7 +39,12 @@ import picocli.CommandLine.Option;
             "  kha apply --simulated      build it on simulated hosts",
             "  kha apply --user ubuntu    build it on your hosts",
             "  kha plan --help            show the options of a command",
-            "%nExit codes: 0 done, 1 an error, 2 a plan has changes or a check has findings."
+            "%nExit codes:",
+            "  0          success, also with warnings",
+            "  1          an error, or a plan that was refused or not approved",
+            "  2          changes remain, the cluster is not healthy, a check or test did",
+            "             not pass, or a host key is unknown",
+            "  130, 143   cancelled by Ctrl-C or SIGTERM"
         })
 public final class Main {
     static final int DONE = 0;
@@ -121,7 +126,8 @@ public final class Main {
         needed(all, args).forEach(command -> line.addSubcommand(command.in(terminal, output)));
         line.addSubcommand(new SchemaCommand(terminal, output));
         var completion = new CommandLine(new AutoComplete.GenerateCompletion());
-        line.addSubcommand("completion", completion);
+        completion.setCommandName("completion");
+        line.addSubcommand(completion);
         completion
                 .getCommandSpec()
                 .usageMessage()
@@ -132,6 +138,7 @@ public final class Main {
                 .values()
                 .forEach(command ->
                         command.getCommandSpec().version(line.getCommandSpec().version()));
+        Usage.group(line);
         return line.setOut(new PrintWriter(terminal.out(), true, Charset.defaultCharset()))
                 .setErr(new PrintWriter(terminal.err(), true, Charset.defaultCharset()))
                 .setExpandAtFiles(false)

@@ -493,7 +493,7 @@ class MainTest {
 
     @Test
     void mistakesEndWithOneAndAMessage() throws IOException {
-        kha(1, "").says("Commands:", "Exit codes");
+        kha(1, "").says("Build and change:", "Exit codes");
         kha(1, "plan").says("no such file", "kha init");
         kha(0, "init");
         kha(1, "init").says("does not overwrite");
@@ -919,12 +919,12 @@ class MainTest {
     void everyCommandHasHelpWithAnExampleAndCompletion() {
         var commands = kha(0, "--help")
                 .out
-                .replaceFirst("(?s).*Commands:\n(.*?)\n\n.*", "$1")
+                .replaceFirst("(?s).*Prepare:\n(.*?)\nExamples:.*", "$1")
                 .lines()
                 .filter(line -> line.matches("  \\w.*"))
                 .map(line -> line.strip().replaceFirst(" .*", ""))
                 .toList();
-        assertEquals(26, commands.size());
+        assertEquals(Terminals.commandLine().getSubcommands().size(), commands.size());
         var completion = kha(0, "completion");
         for (var command : commands) {
             kha(0, command + " --help").says("Example", "kha " + command);

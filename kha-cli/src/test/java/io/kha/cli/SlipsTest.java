@@ -74,6 +74,26 @@ class SlipsTest {
     }
 
     @Test
+    void anUnknownCommandIsNamedWithTheNearestOne() {
+        kha(1, "aply plan.json", "kha has no command 'aply'", "Did you mean: kha apply");
+    }
+
+    @Test
+    void aMissingKubeconfigFileIsNotCalledLikeTheVariable() {
+        kha(1, "kubeconfig", "Missing required parameter: 'OUTPUT_FILE'");
+    }
+
+    @Test
+    void helpBeginsWithTheOptionsOfItsCommand() {
+        var help = kha(0, "restore --help");
+        var places = Stream.of("  --undo", " --yes  ", "SSH options:", " --user=", "Output options:", " --json ")
+                .map(help::indexOf)
+                .toList();
+        assertFalse(places.contains(-1), help);
+        assertEquals(places.stream().sorted().toList(), places, help);
+    }
+
+    @Test
     void aSavedPlanAsTheDefinitionIsOneError() {
         kha(2, "plan --simulated -f ./cluster.yaml --out ./plan.json");
         var said = kha(1, "apply --simulated -f ./plan.json", "this is a saved plan", "kha apply PLAN");
