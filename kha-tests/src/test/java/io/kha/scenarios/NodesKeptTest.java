@@ -102,7 +102,7 @@ class NodesKeptTest {
     void aDeletedLineIsRefusedUntilTheHostLeaves() {
         var replaced = CLUSTER.with(c -> c.workers(W1, W3));
         for (var lacking : List.of(WITHOUT_W2, replaced)) {
-            says(kha.plan(lacking).errors(), "still part of the cluster: w2 (10.0.0.22)", ".leaving(..)");
+            says(kha.plan(lacking).errors(), "these are still part of the cluster: w2 (10.0.0.22)", ".leaving(..)");
         }
         fleet.crash(fleet.host("w2"));
         fleet.advance(Duration.ofMinutes(2));

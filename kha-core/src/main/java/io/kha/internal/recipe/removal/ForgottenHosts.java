@@ -167,10 +167,10 @@ final class ForgottenHosts {
     private Optional<Diagnostic> problem(Map<String, String> sure, Map<String, String> unsure) {
         var parts = new ArrayList<String>();
         if (!sure.isEmpty()) {
-            parts.add("are still part of the cluster: " + named(sure));
+            parts.add("these are still part of the cluster: " + named(sure));
         }
         if (!unsure.isEmpty()) {
-            parts.add("may still be nodes (the Kubernetes API did not confirm it): " + named(unsure));
+            parts.add("these may still be nodes (the Kubernetes API did not confirm it): " + named(unsure));
         }
         var addresses = new LinkedHashMap<String, String>();
         List.of(sure, unsure).forEach(some -> some.forEach((address, name) -> addresses.putIfAbsent(name, address)));
@@ -184,7 +184,7 @@ final class ForgottenHosts {
                                         .or(
                                                 "or to remove them from the cluster, dead or alive, name them in ",
                                                 Remedy.LEAVING.on(addresses)))
-                        .withDetail(", ", "but " + String.join("; or ", parts)));
+                        .withDetail("; ", String.join("; ", parts)));
     }
 
     /** Earlier releases have forgotten the subnets of such nodes, so a new node could get one of them. */
