@@ -71,7 +71,9 @@ final class DrillText {
                 + ", " + report.acts().size() + " parts in "
                 + Duration.between(report.began(), report.ended()).toMinutes() + " min\n" + wrapped(limits(report))
                 + "\n");
-        var table = new TextTable().row("stopped", "on", "taken over by", "after", "API outage", "healthy again");
+        var table = new TextTable()
+                .keepingFirstColumn()
+                .row("stopped", "on", "taken over by", "after", "API outage", "healthy in");
         for (var act : report.acts()) {
             add(act, table);
         }
@@ -103,10 +105,7 @@ final class DrillText {
                     cells.get(1),
                     cells.get(2),
                     first ? Shown.seconds(act.longestOutage()) : "",
-                    first
-                            ? "after "
-                                    + Duration.between(act.began(), act.ended()).toSeconds() + " s"
-                            : "");
+                    first ? Duration.between(act.began(), act.ended()).toSeconds() + " s" : "");
         }
         if (!act.problem().isEmpty()) {
             table.note("Problem: " + act.part() + ": " + act.problem());

@@ -13,6 +13,14 @@ public final class TextTable {
     /** The cells of each row. A row with one cell is a note across all columns. */
     private final List<List<String>> rows = new ArrayList<>();
 
+    private int firstCutColumn;
+
+    /** Keeps the values of the first column whole. They must be short. */
+    public TextTable keepingFirstColumn() {
+        firstCutColumn = 1;
+        return this;
+    }
+
     /** Adds a row. */
     public TextTable row(String first, String second, String... more) {
         var cells = new ArrayList<>(List.of(first, second));
@@ -57,8 +65,9 @@ public final class TextTable {
         }
         int over = widths.stream().mapToInt(w -> w + GAP).sum() - GAP - WIDTH;
         for (; over > 0; over--) {
-            int widest = widths.indexOf(Collections.max(widths));
-            widths.set(widest, widths.get(widest) - 1);
+            var cut = widths.subList(firstCutColumn, widths.size());
+            int widest = cut.indexOf(Collections.max(cut));
+            cut.set(widest, cut.get(widest) - 1);
         }
         return widths;
     }
