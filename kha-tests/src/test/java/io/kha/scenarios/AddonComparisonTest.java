@@ -14,6 +14,7 @@ import io.kha.Cni;
 import io.kha.Kha;
 import io.kha.Manifests;
 import io.kha.Plan;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Connection;
@@ -216,6 +217,7 @@ class AddonComparisonTest extends WithSnapshots {
     }
 
     @Test
+    @TakesTurns
     void aDryRunThatTheApiRefusesIsWarnedOf_andTheObjectStays() {
         build("units");
         var wanted = with(shop, Manifests.of("map", MAP.formatted("map", "x")));

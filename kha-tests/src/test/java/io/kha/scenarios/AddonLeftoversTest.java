@@ -8,6 +8,7 @@ import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Manifests;
 import io.kha.Plan;
+import io.kha.fixtures.TakesTurns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -29,6 +30,7 @@ class AddonLeftoversTest extends WithSnapshots {
     }
 
     @Test
+    @TakesTurns
     void aPlanNamesATerminatingNamespaceWithItsCause() throws IOException {
         build("init");
         var namespace = "{metadata: {name: notes}, status: {phase: Terminating, conditions:"

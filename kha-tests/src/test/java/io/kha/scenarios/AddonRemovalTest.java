@@ -12,6 +12,7 @@ import io.kha.Cluster;
 import io.kha.Loss;
 import io.kha.Manifests;
 import io.kha.Plan;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.testing.Fault;
 import java.io.IOException;
@@ -87,6 +88,7 @@ class AddonRemovalTest extends WithSnapshots {
     }
 
     @Test
+    @TakesTurns
     void moreUpgradedChartsThanThePlannerHasRoundsGoAtOnce() throws IOException {
         var names = IntStream.range(0, 12).mapToObj(i -> "app" + i).toList();
         var addons = new ArrayList<Addon>(List.of(chart("operator", CRD)));

@@ -17,6 +17,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -76,6 +77,7 @@ class AddonSettingsTest extends WithSnapshots {
     }
 
     @Test
+    @TakesTurns
     void manifestsGoIntoTheirNamespaceWhichOnlyAPurgeDeletes() throws IOException {
         build("units");
         var web = Manifests.of("web", MAP + """
@@ -102,6 +104,7 @@ class AddonSettingsTest extends WithSnapshots {
     }
 
     @Test
+    @TakesTurns
     void podsThatAreNotAwaitedAreOnlyWarnedOf() throws IOException {
         build("units");
         var nowhere = "nodeSelector: {gpu: large}";
@@ -119,6 +122,7 @@ class AddonSettingsTest extends WithSnapshots {
     }
 
     @Test
+    @TakesTurns
     void aNamespaceGetsItsStandardAndGetsTheEarlierOneBack() throws IOException {
         build("units");
         label("default", "baseline");
@@ -142,6 +146,7 @@ class AddonSettingsTest extends WithSnapshots {
 
     @Test
     @Tag("slow")
+    @TakesTurns
     void hardeningStopsAChartBeforeHelmUntilItHasPodSecurity() throws IOException {
         cluster = cluster.with(c -> c.hardening(Hardening.cis()));
         start(SimulatedFleet.of(hosts));

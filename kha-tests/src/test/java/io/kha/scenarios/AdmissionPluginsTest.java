@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Kubeadm.Component;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.binaries.UnitCertificates;
 import io.kha.internal.render.DigestDropIn;
@@ -48,6 +49,7 @@ class AdmissionPluginsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"INIT", "BINARIES"})
+    @TakesTurns
     void onlyDisablingItRemovesNodeRestriction(Layout layout) {
         var site = CrossingSite.running(layout);
         apply(site, Map.of(ENABLE, "AlwaysPullImages"));
@@ -60,6 +62,7 @@ class AdmissionPluginsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"INIT", "BINARIES"})
+    @TakesTurns
     void anExistingClusterGetsItWithItsNextUpgrade(Layout layout) {
         var site = CrossingSite.running(layout);
         apply(site, Map.of(ENABLE, "AlwaysPullImages"));

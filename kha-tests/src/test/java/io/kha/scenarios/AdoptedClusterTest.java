@@ -26,6 +26,7 @@ import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -178,6 +179,7 @@ class AdoptedClusterTest {
     }
 
     @Test
+    @TakesTurns
     void aStackedEtcdIsKept() {
         Converged.to(kha, cluster.with(c -> c.masters(hosts.get(0))));
         Converged.to(kha, cluster);
@@ -203,6 +205,7 @@ class AdoptedClusterTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aStackedEtcdGetsAnotherAuthority() {
         Converged.to(kha, cluster);
         says(
@@ -217,6 +220,7 @@ class AdoptedClusterTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aStackedEtcdIsRestoredOnTheMastersThatAreLeft(@TempDir Path folder) {
         Converged.to(kha, cluster);
         var backup = Backup.at(folder.resolve("backup"));
@@ -247,6 +251,7 @@ class AdoptedClusterTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aStackedEtcdIsRestoredOntoBareHostsWithItsSecretsEncrypted(@TempDir Path folder) {
         Converged.to(kha, cluster);
         var backup = Backup.at(folder.resolve("backup"));

@@ -8,6 +8,7 @@ import io.kha.Endpoint;
 import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
@@ -47,6 +48,7 @@ class AdoptionSeedsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @TakesTurns
     void everyEditIsKept_orAPlanNamesIt(long seed) {
         var random = new SplittableRandom(seed);
         var only = System.getProperty("kha.adoption.edits", "");

@@ -9,6 +9,7 @@ import io.kha.Highlight;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.faults.Observer;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
@@ -39,6 +40,7 @@ class AnnouncedRestartsTest implements Observer {
 
     @ParameterizedTest
     @EnumSource
+    @TakesTurns
     void inEachOperation(CrossingOperation operation) {
         inOtherLayouts(operation, operation.home());
     }
@@ -57,6 +59,7 @@ class AnnouncedRestartsTest implements Observer {
         "RESTORE, BINARIES",
         "ENDPOINT, STACKED"
     })
+    @TakesTurns
     void inOtherLayouts(CrossingOperation operation, Layout layout) {
         var site = operation.site(layout, operation.needsYearlyCertificates());
         operation.prepare(site);
@@ -65,6 +68,7 @@ class AnnouncedRestartsTest implements Observer {
 
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "INIT"})
+    @TakesTurns
     void inTheRestoreOfABackupWithOlderFlags(Layout layout) {
         var site = CrossingSite.running(layout);
         site.edit(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("event-ttl", "2h"))));
@@ -77,6 +81,7 @@ class AnnouncedRestartsTest implements Observer {
 
     @ParameterizedTest
     @CsvSource({"STACKED, true, false", "STACKED, false, true", "STACKED, false, false", "BINARIES, true, false"})
+    @TakesTurns
     void inTheRestoreOfABackupWithOlderAddons(Layout layout, boolean dns, boolean proxy) {
         var site = CrossingSite.running(layout);
         if (dns) {

@@ -25,6 +25,7 @@ import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.SnapshotTimer;
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -154,6 +155,7 @@ class AnyBackupTest {
     }
 
     @Test
+    @TakesTurns
     void anUpgradeIsRolledBackPastAHeldWorker_andForwardAgain() {
         build();
         var backup = backUp();
@@ -183,6 +185,7 @@ class AnyBackupTest {
     }
 
     @Test
+    @TakesTurns
     void aRollBackToAKeptSnapshotGoesOnWhereverTheControllerDies() {
         build();
         apply(c -> c.kubernetes(NEW));
@@ -216,6 +219,7 @@ class AnyBackupTest {
     }
 
     @Test
+    @TakesTurns
     void aRollBackWithoutAQuorumKeepsTheNewestMembersData() {
         build();
         var backup = backUp();
@@ -258,6 +262,7 @@ class AnyBackupTest {
     }
 
     @Test
+    @TakesTurns
     void aWorkerThatOnlyTrustsANewCaKeepsItsPods_alsoOnTheWayBack() {
         define(c -> c.masters(hosts("m1")));
         build();
@@ -281,6 +286,7 @@ class AnyBackupTest {
     }
 
     @Test
+    @TakesTurns
     void aFailedUpgradeIsRolledBack_andNoOtherPlanBuildsOnWipedMasters() {
         build();
         var backup = backUp();
@@ -298,6 +304,7 @@ class AnyBackupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OLD, NEW})
+    @TakesTurns
     void theDataOfAHalfDoneUpgradeIsRestoredOntoAnOldSurvivorAndNewMasters(String version) {
         build();
         stopAt("m2", "kubeadm upgrade", kha.plan(define(c -> c.kubernetes(NEW))));
@@ -313,6 +320,7 @@ class AnyBackupTest {
     }
 
     @Test
+    @TakesTurns
     void aBackupOfAnotherPatchReleaseNeedsNoRebuild() {
         define(c -> c.masters(hosts("m1")));
         build();
@@ -338,6 +346,7 @@ class AnyBackupTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
+    @TakesTurns
     void aTimersSnapshotIsRestoredAfterStagesOfARotation(int stages) {
         define(c -> c.masters(hosts("m1"))
                 .kubeadm(k -> k.kubectlUsers("root"))
@@ -359,6 +368,7 @@ class AnyBackupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"external", "binaries", "hardened"})
+    @TakesTurns
     void otherLayoutsAreRebuiltToo(String layout) {
         define(c -> c.masters(hosts("m1")).endpoint(Endpoint.vip("10.0.0.80")).network(Cni.bridge("10.244.0.0/16")));
         define(c -> {
@@ -386,6 +396,7 @@ class AnyBackupTest {
     }
 
     @Test
+    @TakesTurns
     void anExternalEtcdGoesBackByAMinorVersion() {
         define(c -> c.masters(hosts("m1"))
                 .etcd(Etcd.external().members(hosts("m5")))
@@ -400,6 +411,7 @@ class AnyBackupTest {
     }
 
     @Test
+    @TakesTurns
     void aRollBackIsGivenUpAfterAWorkersFailedWipe_butNotWithTheOldVersionOnWipedMasters() {
         define(c -> c.masters(hosts("m1")).etcd(Etcd.external().members(hosts("m5"))));
         var then = cluster;
@@ -454,6 +466,7 @@ class AnyBackupTest {
                 "reset without a quorum",
                 "reset later"
             })
+    @TakesTurns
     void aWorkerThatJoinedAfterTheBackupNeedsNoApi(String way) {
         define(c -> c.masters(hosts(way.endsWith("quorum") ? "m1 m2 m3" : "m1")));
         build();
@@ -486,6 +499,7 @@ class AnyBackupTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @TakesTurns
     void noHostIsWipedUntilAllHaveWhatTheyNeed(boolean packages) {
         define(c -> c.masters(hosts("m1")));
         if (packages) {
@@ -596,6 +610,7 @@ class AnyBackupTest {
     }
 
     @Test
+    @TakesTurns
     void theStagesOfAnUpgradeSpareItsFirstSnapshot() {
         define(c -> c.masters(hosts("m1")));
         build();

@@ -10,6 +10,7 @@ import io.kha.Definition;
 import io.kha.Etcd;
 import io.kha.Programs;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +58,7 @@ class ArchitecturesTest extends WithSnapshots {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "binaries"})
+    @TakesTurns
     void eachHostGetsItsOwnThroughAnUpgradeAndARestore(String layout) throws IOException {
         define(layout);
         cluster = at("1.34.3");

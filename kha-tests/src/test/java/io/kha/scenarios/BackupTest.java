@@ -24,6 +24,7 @@ import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.fixtures.Sample;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -116,6 +117,7 @@ class BackupTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "units", "containers", "binaries"})
+    @TakesTurns
     void aClusterGoesBackInPlaceAndOntoOtherHosts(String kind) throws IOException {
         for (var name : "kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl".split(" ")) {
             Files.writeString(folder.resolve(name), "#!/bin/sh\n");
@@ -213,6 +215,7 @@ class BackupTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aRestoreGoesOnAfterTheControllerDiedAndAHostRebooted() {
         var backup = backedUp();
         var refused = 0;
@@ -251,6 +254,7 @@ class BackupTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void whatDoesNotFitIsRefused() throws IOException {
         var plain = backedUp();
         fails("overwrites no backup", () -> kha.backup(cluster, plain));

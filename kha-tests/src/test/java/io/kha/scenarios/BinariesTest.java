@@ -25,6 +25,7 @@ import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.fixtures.Sample;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -122,6 +123,7 @@ class BinariesTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"1.36.2", "1.14.10", "1.7.0"})
+    @TakesTurns
     void everyReleaseComesUpAndCostsOneExecutionAHost(String version) {
         cluster = cluster.with(c -> c.kubernetes(version));
         bareHosts();
@@ -132,6 +134,7 @@ class BinariesTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @TakesTurns
     void oneFlagRestartsOneProgramOnEachMaster(boolean files) {
         cluster = cluster.with(c -> c.binaries(files ? Binaries.units().environmentFiles() : Binaries.units()));
         become(cluster);
@@ -176,6 +179,7 @@ class BinariesTest {
     }
 
     @Test
+    @TakesTurns
     void anUnknownFlagIsRefusedBeforeAnySettingChanges() {
         fleet.programWhenInstalled(
                 "kube-apiserver",
@@ -194,6 +198,7 @@ class BinariesTest {
     }
 
     @Test
+    @TakesTurns
     void anUpgradeTakesControlPlanesFirstAndLeavesNoOldProgram() {
         builtHosts();
         host(5).stop("kubelet.service");
@@ -209,6 +214,7 @@ class BinariesTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void mastersComeGoAndDie() {
         become(cluster.with(c -> c.masters(hosts.getFirst())));
         become(cluster);
@@ -218,6 +224,7 @@ class BinariesTest {
     }
 
     @Test
+    @TakesTurns
     void certificatesAreRenewedAndListed() {
         cluster = cluster.with(c -> c.binaries(Binaries.units().ecdsa()));
         become(cluster);
@@ -284,6 +291,7 @@ class BinariesTest {
     /** Has a part of bin/proof to itself, as it has the most effects. */
     @Tag("slow")
     @Test
+    @TakesTurns
     void anApprovedBringUpGoesOnAfterTheControllerDied() {
         anApprovedPlanGoesOnAfterTheControllerDied("bring-up");
     }
@@ -292,6 +300,7 @@ class BinariesTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"2015", "upgrade", "renewal"})
+    @TakesTurns
     void anApprovedPlanGoesOnAfterTheControllerDied(String work) {
         cluster = work.equals("2015") ? of2015() : cluster;
         var wanted = work.equals("upgrade") ? cluster.with(c -> c.kubernetes("1.36.3")) : cluster;
@@ -339,6 +348,7 @@ class BinariesTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void secretsAreEncryptedAndKeysRotated() {
         builtHosts();
         cluster = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));

@@ -26,6 +26,7 @@ import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Secret;
 import io.kha.fixtures.Needs;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.PlainServer;
@@ -175,6 +176,7 @@ class BundleTest {
     }
 
     @Test
+    @TakesTurns
     void aClusterIsBuiltFromOneBundle_andUpgradedFromAnother_whileAllServersAreOff() throws IOException {
         Needs.program("skopeo");
         for (var version : List.of("1.33.90", "1.34.90")) {
@@ -271,6 +273,7 @@ class BundleTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aSiteThatIsOverloaded_isAReasonToTryAgain() {
         site.missing = ".*/kubelet";
         var cluster = cluster("1.33.90");
@@ -281,6 +284,7 @@ class BundleTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void whatCannotBeHad_isNamedAtOnce_andLeavesNoFile() throws IOException {
         Needs.program("skopeo");
         var cluster = cluster("1.33.90")
@@ -500,6 +504,7 @@ class BundleTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aProbeNamesAllImagesThatAreMissing() {
         Needs.program("skopeo");
         var cluster = cluster("1.33.90").with(c -> c.addons(Addons.of(chart("gone"))));

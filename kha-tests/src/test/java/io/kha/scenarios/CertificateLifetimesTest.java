@@ -16,6 +16,7 @@ import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.Pki;
 import io.kha.Rotation;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.pki.CertificateText;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
@@ -99,6 +100,7 @@ class CertificateLifetimesTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "external", "apart", "binaries"})
+    @TakesTurns
     void aClusterServesAfterFiveYearsWithoutKha(String layout) {
         build(layout, "1.35.6", 3, pki -> pki);
         for (int year = 0; year < 5; year++) {
@@ -119,6 +121,7 @@ class CertificateLifetimesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "apart", "binaries"})
+    @TakesTurns
     void anUpgradeRenewsAllCertificates(String layout) {
         build(layout, "1.35.6", 1, Yearly::certificates);
         fleet.advance(Duration.ofDays(300));
@@ -128,6 +131,7 @@ class CertificateLifetimesTest {
 
     @ParameterizedTest
     @CsvSource({"stacked, upgrade", "external, upgrade", "binaries, upgrade", "stacked, renewal", "stacked, expiry"})
+    @TakesTurns
     void yearlyCertificatesBecomeLongOnes_butNotByAnOrdinaryApply(String layout, String by) {
         build(layout, "1.35.6", 1, Yearly::certificates);
         define(layout, "1.35.6", 1, pki -> pki);
@@ -145,6 +149,7 @@ class CertificateLifetimesTest {
     }
 
     @Test
+    @TakesTurns
     void theUpgradeToTheFirstKubeadmThatCanBringsLongCertificates() {
         build("stacked", "1.30.2", 3, pki -> pki);
         allExpireIn(364, 365);
@@ -158,6 +163,7 @@ class CertificateLifetimesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "binaries"})
+    @TakesTurns
     void leafValidityHoldsForJoinsAndRotations(String layout) {
         build(layout, "1.35.6", 1, pki -> pki.leafValidity(Duration.ofDays(730)));
         change(c -> c.masters(HOSTS.subList(0, 3)));

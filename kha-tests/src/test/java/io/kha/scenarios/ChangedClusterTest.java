@@ -19,6 +19,7 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.step.Fleet;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
@@ -83,6 +84,7 @@ class ChangedClusterTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external"})
+    @TakesTurns
     void eachSettingTakesItsOwnStepsThereAndBack(String layout) {
         layout(layout);
         Map.of(
@@ -106,6 +108,7 @@ class ChangedClusterTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void theEndpointMovesThroughInterruptions() {
         var moved = cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81")));
         Converged.stumbling(kha, fleet, kha.plan(moved), () -> {
@@ -125,6 +128,7 @@ class ChangedClusterTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external"})
+    @TakesTurns
     void laterAndAbsentHostsGetTheSettings(String layout) {
         layout(layout);
         var changed =
@@ -138,6 +142,7 @@ class ChangedClusterTest {
     }
 
     @Test
+    @TakesTurns
     void withoutTheFounderTheConfigMapsTell() {
         // A real kubeadm stores this default too.
         var path = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
@@ -159,6 +164,7 @@ class ChangedClusterTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external"})
+    @TakesTurns
     void noApiserverEncryptsWithAKeyThatAnotherLacks(String layout) {
         layout(layout);
         for (var keys : List.of(List.of(OLD), List.of(NEXT, OLD), List.of(NEXT))) {
@@ -198,6 +204,7 @@ class ChangedClusterTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external"})
+    @TakesTurns
     void aRotationGoesOnAfterInterruptions(String layout) {
         layout(layout);
         var defined = with(k -> k.kubectlUsers("root"));
@@ -206,6 +213,7 @@ class ChangedClusterTest {
     }
 
     @Test
+    @TakesTurns
     void stagesComeInTurnAndOnAllHosts() {
         refuses(kha.planRotation(cluster, Rotation.ISSUE_NEW), "no rotation is under way");
         kha.apply(kha.planRotation(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA, Rotation.Key.ETCD_CA))
@@ -236,6 +244,7 @@ class ChangedClusterTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aRestoreKeepsLaterSettingsAndNeedsTheKeysOfItsTime(@TempDir Path folder) {
         var backup = Backup.at(folder.resolve("backup"));
         var encrypted = with(k -> k.encryptionKeys(OLD));
@@ -254,6 +263,7 @@ class ChangedClusterTest {
     }
 
     @Test
+    @TakesTurns
     void kubeadmConfigGetsALaterDefaultOnlyTogetherWithTheApiserver() {
         var manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
         var delay = "shutdown-delay-duration";

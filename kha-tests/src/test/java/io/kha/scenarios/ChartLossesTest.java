@@ -16,6 +16,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -128,6 +129,7 @@ class ChartLossesTest extends WithSnapshots {
     }
 
     @Test
+    @TakesTurns
     void aSecretThatIsEmptiedIsALoss_butNotOneThatChanges() {
         apply(kha.plan(with(chart("1.0.0", SECRET))));
         var moved = SECRET.replace("data: {key: c3dvcmRmaXNo}", "stringData: {key: other}");
@@ -226,6 +228,7 @@ class ChartLossesTest extends WithSnapshots {
     }
 
     @Test
+    @TakesTurns
     void objectsMoveFromManifestsToAChart_andOnToARenamedOne() {
         apply(kha.plan(with(Manifests.of("shop", String.join("---\n", SPACE, DEPLOYMENT, SECRET, CLAIM)))));
         var before = uids(WEB, CLAIMS + "/data");
@@ -250,6 +253,7 @@ class ChartLossesTest extends WithSnapshots {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aSavedMoveGoesOnAfterAFailureAtAnyOperation() {
         apply(kha.plan(with(Manifests.of("key", SPACE + "---\n" + SECRET), chart("1.0.0", DEPLOYMENT, CLAIM))));
         var before = uids(WEB, KEY, CLAIMS + "/data");
@@ -262,6 +266,7 @@ class ChartLossesTest extends WithSnapshots {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @TakesTurns
     void aRestoreGoesOnWithAChartThatGivesLessThanTheBackupHas(boolean withHistory) {
         var earlier = with(chart("1.0.0", DEPLOYMENT, SECRET));
         apply(kha.plan(earlier));

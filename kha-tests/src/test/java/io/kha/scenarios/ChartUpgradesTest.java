@@ -12,6 +12,7 @@ import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.Plan;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,6 +77,7 @@ class ChartUpgradesTest extends WithSnapshots {
     }
 
     @Test
+    @TakesTurns
     void oneStopNamesTheLossesOfAllCharts_andTheNextPlanHasALineForEachObject() throws IOException {
         var map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: '{{ .Release.Name }}-{{ .Values.end }}'}}";
         var maps = chart("maps", "templates/map.yaml", map);
@@ -100,6 +102,7 @@ class ChartUpgradesTest extends WithSnapshots {
 
     @ParameterizedTest
     @ValueSource(strings = {SUBCHART, "crds/queues.yaml", "templates/crd.yaml"})
+    @TakesTurns
     void aDeletedCrdAndWorkloadComeBackWithoutAnUpgrade(String file) throws IOException {
         chart("shop", file, crd("first", "size"));
         var user = chart("user", "templates/queue.yaml", QUEUE.replace("mail", "other"));
@@ -118,6 +121,7 @@ class ChartUpgradesTest extends WithSnapshots {
 
     @ParameterizedTest
     @ValueSource(strings = {SUBCHART, "templates/crd.yaml"})
+    @TakesTurns
     void anUpgradeWritesTheAnnotationsOfACrd_andNamesAFieldThatItDrops(String file) throws IOException {
         apply(kha.plan(with(chart("shop", file, crd("first", "size")))));
         fleet.ask("POST", QUEUES, "application/json", QUEUE);

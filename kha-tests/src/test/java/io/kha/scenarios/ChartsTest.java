@@ -23,6 +23,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Secret;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -158,6 +159,7 @@ class ChartsTest extends WithSnapshots {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "units", "binaries"})
+    @TakesTurns
     void aChartIsInstalledChangedAndUninstalledWithoutItsData(String layout) {
         build(layout);
         int executions = kha.plan(cluster).executions();
@@ -187,6 +189,7 @@ class ChartsTest extends WithSnapshots {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void anInstallationAndAPurgeGoOnAfterFailures() {
         build("units");
         Converged.stumbling(kha, fleet, kha.plan(with(shop)), () -> {});
@@ -233,6 +236,7 @@ class ChartsTest extends WithSnapshots {
     }
 
     @Test
+    @TakesTurns
     void changesByHandAreTakenBackAsALoss_andThoseOfControllersAreNone() throws IOException {
         build("units");
         var map = "/api/v1/namespaces/default/configmaps/map";
@@ -293,6 +297,7 @@ class ChartsTest extends WithSnapshots {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aRenamedChartGetsTheDataOfItsFormerRelease_andAnUpgradeUninstallsADroppedOne() throws IOException {
         var volume = "/api/v1/persistentvolumes/disk";
         write("shop/templates/disk.yaml", "{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}}");
@@ -453,6 +458,7 @@ class ChartsTest extends WithSnapshots {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aSavedPurgeGoesOnAfterAFailureAtAnyOperation() throws IOException {
         write("db/Chart.yaml", "{apiVersion: v2, name: db, version: 1.0.0}");
         write(
@@ -501,6 +507,7 @@ class ChartsTest extends WithSnapshots {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void theNetworkAndACloudsControllerAreChartsAlsoInARestore() throws IOException {
         write("agent/Chart.yaml", "{apiVersion: v2, name: agent, version: 1.0.0}");
         write("agent/templates/app.yaml", WORKLOAD.replace("KIND", "DaemonSet"));

@@ -13,6 +13,7 @@ import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.ContainerSpec;
@@ -74,6 +75,7 @@ class ClonedHostsTest extends WithSeededHosts {
 
     @ParameterizedTest
     @CsvSource({"w1, worker", "m1, worker", "m1, master", "w1, master"})
+    @TakesTurns
     void aCloneIsWipedAndAdded(String original, String role) {
         running();
         copy(original);

@@ -16,6 +16,7 @@ import io.kha.Outcome;
 import io.kha.Rotation;
 import io.kha.ServiceProxy;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import java.time.Duration;
 import java.util.List;
@@ -90,6 +91,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "binaries"})
+    @TakesTurns
     void bothOutlastAJoinARotationAndARestore(String layout) {
         defineBoth();
         build(layout);
@@ -114,6 +116,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void bothOutlastABringUpThatStumblesUpgradesAndSettings() {
         cluster = cluster.with(c -> c.kubernetes("1.30.5"));
         defineBoth();
@@ -235,6 +238,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
 
     @ParameterizedTest
     @ValueSource(strings = {"units", "binaries"})
+    @TakesTurns
     void nodesKeepTheirCloudAndTheirIds(String layout) {
         define(layout);
         var plain = cluster;

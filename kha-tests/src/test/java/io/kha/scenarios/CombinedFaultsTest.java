@@ -15,6 +15,7 @@ import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.RunEvent;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.simulation.host.Disks;
@@ -63,6 +64,7 @@ class CombinedFaultsTest {
     }
 
     @Test
+    @TakesTurns
     void oneApplyEndsTheRepairsOfAllWorkers() {
         var site = CrossingSite.running(Layout.INIT);
         site.repair(named("w1"));
@@ -89,6 +91,7 @@ class CombinedFaultsTest {
         "m1, /etc/kubernetes/pki/etcd/ca.crt",
         "m2, /etc/kubernetes/scheduler.conf"
     })
+    @TakesTurns
     void aRotationWaitsForLostFiles(String name, String path) {
         var site = CrossingSite.running(Layout.INIT);
         site.fleet.host(name).delete(path);
@@ -113,6 +116,7 @@ class CombinedFaultsTest {
     }
 
     @Test
+    @TakesTurns
     void aNewProxyWaitsForAllEtcdMembers() {
         var site = CrossingSite.running(Layout.INIT);
         site.edit(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))));
@@ -150,6 +154,7 @@ class CombinedFaultsTest {
 
     @ParameterizedTest
     @CsvSource({"DEAD_MASTER, etcd", "FULL_ETCD, etcd", "RUNTIME_SETTINGS, etcd"})
+    @TakesTurns
     void aLostManifestIsWrittenBeforeOtherWork(CrossingOperation operation, String pod) {
         var site = CrossingSite.running(Layout.INIT);
         operation.prepare(site);
@@ -287,6 +292,7 @@ class CombinedFaultsTest {
     }
 
     @Test
+    @TakesTurns
     void aLostManifestGetsNewSettingsOnceAnotherMasterRunsWithThem() {
         var site = CrossingSite.running(Layout.INIT);
         site.edit(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.SCHEDULER, Map.of("v", "2"))));

@@ -16,6 +16,7 @@ import io.kha.Kubeadm.Component;
 import io.kha.Loss;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.base.Json;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -105,6 +106,7 @@ class ConfigMapEditsTest {
     }
 
     @Test
+    @TakesTurns
     void anEditOfKubeProxySurvivesOtherFieldsAndAnUpgrade() {
         setStrictArp();
         applyWithoutLoss(METRICS);
@@ -117,6 +119,7 @@ class ConfigMapEditsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @TakesTurns
     void aChangeThatIsCalledOffLeavesOnlyTheEdit(boolean endpoint) {
         setStrictArp();
         fleet.failAt(
@@ -245,6 +248,7 @@ class ConfigMapEditsTest {
     }
 
     @Test
+    @TakesTurns
     void theApplyThatFinishesARestoreNamesWhatItRewrites_andNeedsNoConsent(@TempDir Path directory) {
         var backup = Backup.at(directory.resolve("backup"));
         kha.backup(CLUSTER, backup);

@@ -15,6 +15,7 @@ import io.kha.HttpProxy;
 import io.kha.InvalidClusterException;
 import io.kha.KhaException;
 import io.kha.Manifests;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.util.Diagnostics;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -153,6 +154,7 @@ class ConfinedKeysTest {
     }
 
     @Test
+    @TakesTurns
     void everyKeyIsRefusedByItsName_orIsListedAsNamingNothingOfThisMachine(@TempDir Path own) throws IOException {
         var open = new TreeSet<String>();
         var refused = new TreeSet<String>();
@@ -181,6 +183,7 @@ class ConfinedKeysTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void whatIsAcceptedIsNotTouchedByAPlanOrAnApply() throws IOException {
         var texts = new ArrayList<String>();
         for (var value : List.of(file.toString(), url)) {

@@ -18,6 +18,7 @@ import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.Programs;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Content;
@@ -187,6 +188,7 @@ class CopiedFilesTest {
     /** A public copy is on the hosts as every copy was in earlier releases. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @TakesTurns
     void anExistingClusterRestartsNothing_andKeepsItsReadersUntilAsked(boolean binaries) throws IOException {
         if (binaries) {
             base = PLAIN.with(
@@ -222,6 +224,7 @@ class CopiedFilesTest {
     }
 
     @Test
+    @TakesTurns
     void anExistingDirectoryKeepsItsName_untilItsFilesChange() throws IOException {
         running();
         var many = IntStream.range(0, 12)
@@ -252,6 +255,7 @@ class CopiedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{secret: {file: tokens.csv}}", "{file: tokens.csv}"})
+    @TakesTurns
     void aRestoreStoresTheDirectoryOfAFileThatChangedSinceItsBackup(String source) throws IOException {
         Files.writeString(folder.resolve("tokens.csv"), TOKEN + ",ci,1001\n");
         var files = "kubeadm: {files: {apiserver: {tokens.csv: " + source + "}}}";
@@ -275,6 +279,7 @@ class CopiedFilesTest {
 
     @ParameterizedTest
     @CsvSource({"1000, 0644", "0, 0600"})
+    @TakesTurns
     void anApiserverThatIsPatchedToAnotherUserCanReadItsFiles(int user, String mode) throws IOException {
         running();
         Files.writeString(folder.resolve("user.yaml"), "spec:\n  securityContext:\n    runAsUser: " + user + "\n");
@@ -334,6 +339,7 @@ class CopiedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ", mode: \"0600\"", PUBLIC})
+    @TakesTurns
     void adoptionReadsACopyFromTheHosts_andKeepsItPrivate(String keys) throws IOException {
         running();
         Converged.to(kha, with(FILES.formatted(keys, keys)));

@@ -8,6 +8,7 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.simulation.faults.Observer;
 import io.kha.internal.simulation.host.FleetParts;
@@ -52,6 +53,7 @@ class CrossingTest {
 
     @Test
     @Tag("slow")
+    @TakesTurns
     void theRemediesLeadOut_andThePlansTellTheTruth() throws Exception {
         var pairs = CrossingPair.chosen();
         assertFalse(pairs.isEmpty(), "kha.crossing.percent leaves no pair");

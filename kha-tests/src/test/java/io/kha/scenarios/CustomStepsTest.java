@@ -16,6 +16,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Manifests;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -209,6 +210,7 @@ class CustomStepsTest {
     }
 
     @Test
+    @TakesTurns
     void aStepOnTheApiWorksInANewCluster_anUpgrade_andARestore(@TempDir Path folder) {
         var fleet = SimulatedFleet.of(SMALL);
         var listing = namespace(

@@ -7,6 +7,7 @@ import io.kha.Cluster;
 import io.kha.Health;
 import io.kha.fixtures.Fleets;
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.simulation.host.FleetParts;
@@ -38,6 +39,7 @@ class DamageSweepTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "EXTERNAL", "BINARIES"})
+    @TakesTurns
     void healthyOnlyWhereTheClusterWorksAfterARestart(Layout layout) {
         var cluster = cluster(layout);
         var whole = Built.fleet(cluster);

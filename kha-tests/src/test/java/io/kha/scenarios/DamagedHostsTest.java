@@ -21,6 +21,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Report;
 import io.kha.Rotation;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.host.Disks;
@@ -125,6 +126,7 @@ class DamagedHostsTest {
 
     @ParameterizedTest
     @CsvSource({"manifest, renew", "manifest, apply", "kubelet, renew", "containerd, renew"})
+    @TakesTurns
     void aMasterThatIsDownDoesNotKeepTheOthersFromRenewing(String broken, String command) {
         var path = HandEdit.manifest("kube-apiserver");
         var host = fleet.host("h1");
@@ -227,6 +229,7 @@ class DamagedHostsTest {
 
     @ParameterizedTest
     @CsvSource({"out for repair, 1", "leaving, 1", "stalled, 0"})
+    @TakesTurns
     void aFullEtcdIsRepairedBesideAMemberWhoseHostIsLeftOut(String state, int defragmentations) {
         Internals.fillEtcd(fleet, 2048L << 20, 1024L << 20, true);
         if (state.equals("stalled")) {
@@ -250,6 +253,7 @@ class DamagedHostsTest {
 
     @ParameterizedTest
     @CsvSource({"true, keep h1 in the cluster", "false, remove h1 from .outForRepair"})
+    @TakesTurns
     void aLargerQuotaIsRefusedWhileAFullMemberWouldKeepItsOldOne(boolean leaving, String remedy) {
         Internals.fillEtcd(fleet, 2048L << 20, 2048L << 20, true);
         var larger = CLUSTER.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("quota-backend-bytes", "4294967296"))));
@@ -338,6 +342,7 @@ class DamagedHostsTest {
     }
 
     @Test
+    @TakesTurns
     void aFullEtcdGetsALargerQuotaBesideALearner() {
         var grown = withLearner();
         Internals.fillEtcd(fleet, 2048L << 20, 1024L << 20, true);
@@ -372,6 +377,7 @@ class DamagedHostsTest {
     }
 
     @Test
+    @TakesTurns
     void etcdFlagsArePostponedUntilALearnerHasJoinedOrLeft() {
         var grown = withLearner();
         says(kha.plan(grown.with(c -> c.etcd(WITH_FLAG.etcd()))).postponed(), "etcd has a learner");
@@ -527,6 +533,7 @@ class DamagedHostsTest {
     }
 
     @Test
+    @TakesTurns
     void certificatesBecomeDueDuringAnInterruptedUpgrade() {
         var next = CLUSTER.with(c -> c.kubernetes("1.36.2"));
         var cut = new Effects(fleet, at -> {

@@ -17,6 +17,7 @@ import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.PlannedOp;
 import io.kha.fixtures.HistoryWrites;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.render.NginxConfig;
@@ -87,6 +88,7 @@ class DamagedNodesTest {
     }
 
     @Test
+    @TakesTurns
     void anEtcdPrefixIsKeptOnceAllMastersRunWithIt() {
         var kept = CLUSTER.with(
                 c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("etcd-prefix", "/own"))));

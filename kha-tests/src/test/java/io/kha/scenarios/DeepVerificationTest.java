@@ -18,6 +18,7 @@ import io.kha.Loss;
 import io.kha.Programs;
 import io.kha.Report;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
@@ -88,6 +89,7 @@ class DeepVerificationTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource
+    @TakesTurns
     void everyLayoutPasses(Layout layout, @TempDir Path folder) {
         isHealthy(layout.cluster(folder));
     }

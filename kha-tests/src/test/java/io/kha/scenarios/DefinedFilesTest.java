@@ -31,6 +31,7 @@ import io.kha.PlannedOp;
 import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.SnapshotTimer;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -123,6 +124,7 @@ class DefinedFilesTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aChangeRestartsOnlyItsProgramAndDroppingAllLeavesNothing() {
         var master = running(FULL);
         var changed = with(k -> tokens(k, "hidden-2"));
@@ -202,6 +204,7 @@ class DefinedFilesTest {
     }
 
     @Test
+    @TakesTurns
     void anUpgradeAndALaterMasterKeepThem() {
         running(FULL);
         var newer = FULL.with(c -> c.kubernetes("1.36.3"));

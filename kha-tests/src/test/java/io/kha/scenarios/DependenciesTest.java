@@ -12,6 +12,7 @@ import io.kha.Etcd;
 import io.kha.Health;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.render.UnitFiles;
 import io.kha.testing.SimulatedFleet;
@@ -85,6 +86,7 @@ class DependenciesTest {
     }
 
     @Test
+    @TakesTurns
     void aNetworkPluginWithTheFirstMastersAddressLowersTheTolerance_andKeepsThatMasterFromLeaving() {
         var fleet = SimulatedFleet.of(HOSTS);
         fleet.buildWithKubeadm("1.34.3", M1, List.of(W1));

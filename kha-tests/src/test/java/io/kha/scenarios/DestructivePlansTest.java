@@ -23,6 +23,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.fixtures.Plans;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Content;
@@ -267,6 +268,7 @@ class DestructivePlansTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"upgrade", "update", "leaving", "reset", "repair"})
+    @TakesTurns
     void aPodThatAppearsDuringTheApplyIsNotDeleted(String work) {
         build(cluster);
         var plan = switch (work) {

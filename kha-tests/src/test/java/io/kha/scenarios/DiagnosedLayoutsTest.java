@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.fixtures.Archives;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +25,7 @@ class DiagnosedLayoutsTest {
         "STACKED, files/etc/kubernetes/manifests/etcd.yaml, journal/kha-keepalived.log",
         "BINARIES, journal/kube-apiserver.log, files/etc/systemd/system/kube-apiserver.service"
     })
+    @TakesTurns
     void itHasTheirPartsAndNoKey(Layout layout, String one, String another, @TempDir Path folder) throws IOException {
         var cluster = layout.cluster(folder);
         try (var kha = Built.kha(Built.fleet(cluster))) {

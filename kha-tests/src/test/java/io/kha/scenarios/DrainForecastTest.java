@@ -16,6 +16,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import java.util.List;
@@ -83,6 +84,7 @@ class DrainForecastTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external", "stacked", "binaries"})
+    @TakesTurns
     void everyKindOfDrainIsRefused_butNotTheReplacementOfTheNode(String layout) {
         var built = switch (layout) {
             case "init" -> InitLayout.of(cluster);

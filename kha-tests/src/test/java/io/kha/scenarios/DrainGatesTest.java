@@ -23,6 +23,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Executed;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -228,6 +229,7 @@ class DrainGatesTest {
     @ParameterizedTest
     @SlowAfterFirstCase
     @ValueSource(strings = {"init", "external", "stacked", "binaries"})
+    @TakesTurns
     void aSavedPlanGoesOnAfterEachFailureInEachLayout(String layout) {
         var built = switch (layout) {
             case "init" -> InitLayout.of(cluster);

@@ -20,6 +20,7 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Programs;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
@@ -67,6 +68,7 @@ class DrillTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external"})
+    @TakesTurns
     void everyPartIsTakenOverAndPutBack(String layout) {
         layout(layout);
         var drill = kha.drill(cluster);

@@ -21,6 +21,7 @@ import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.Wording;
 import io.kha.fixtures.Fleets;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import java.time.Duration;
@@ -144,6 +145,7 @@ class DuringRotationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ISSUE_NEW", "DISTRUST_OLD"})
+    @TakesTurns
     void aMasterIsReplacedBetweenStages(Rotation next) {
         rotateUpTo(next);
         replaceFirstMaster();
@@ -161,6 +163,7 @@ class DuringRotationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"TRUST_BOTH", "DISTRUST_OLD"})
+    @TakesTurns
     void aMasterIsReplacedWithinAStageThatRestartsEtcd(Rotation stage) {
         rotateUpTo(stage);
         interrupt(stage(stage), m3, "rotate-control-plane");
@@ -173,6 +176,7 @@ class DuringRotationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @TakesTurns
     void aNewMasterWaitsUntilAllSignWithTheNewKeys(boolean dead) {
         rotateUpTo(Rotation.ISSUE_NEW);
         interrupt(stage(Rotation.ISSUE_NEW), m3, PKI + "ca.key");
@@ -204,6 +208,7 @@ class DuringRotationTest {
     }
 
     @Test
+    @TakesTurns
     void aLostCertificateIsSignedAfterAStopBetweenKeyAndBundle() {
         rotateUpTo(Rotation.ISSUE_NEW);
         interrupt(stage(Rotation.ISSUE_NEW), m3, PKI + "rotation/signer.crt");
@@ -225,6 +230,7 @@ class DuringRotationTest {
     }
 
     @Test
+    @TakesTurns
     void aMasterThatHasMissedTheEndCannotReviveTheRotation() {
         rotateUpTo(Rotation.ISSUE_NEW);
         var outdated = cluster;
@@ -260,6 +266,7 @@ class DuringRotationTest {
     }
 
     @Test
+    @TakesTurns
     void aMasterIsStaleDuringAndAfterASecondRotation() {
         rotateTokenKey(Rotation.TRUST_BOTH);
         var outdated = cluster;
@@ -276,6 +283,7 @@ class DuringRotationTest {
     }
 
     @Test
+    @TakesTurns
     void aMasterThatLeftBeforeTheRotationIsStale_evenAgainstOneOther() {
         var outdated = cluster;
         replaceFirstMaster();
@@ -353,6 +361,7 @@ class DuringRotationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @TakesTurns
     void anUpgradeOrASettingWaitsWhileAMasterIsReplaced(boolean upgrade) {
         rotateUpTo(Rotation.DISTRUST_OLD);
         replaceFirstMaster();
@@ -379,6 +388,7 @@ class DuringRotationTest {
     }
 
     @Test
+    @TakesTurns
     void noRotationBeginsBeforeAllKubeletsAreUpgraded() {
         cluster = cluster.with(c -> c.kubernetes("1.36.4"));
         interrupt(kha.plan(cluster), w1, "script drain");
@@ -440,6 +450,7 @@ class DuringRotationTest {
     }
 
     @Test
+    @TakesTurns
     void hostsFromBinariesJoinBetweenStages() {
         cluster = cluster.with(c -> c.binaries(Binaries.units()).etcd(Etcd.external()));
         use(Built.fleet(cluster, hosts));
@@ -500,6 +511,7 @@ class DuringRotationTest {
     }
 
     @Test
+    @TakesTurns
     void aLiveHostStaysSoThatADeadOneCanLeaveWhileTheSignerChanges() {
         rotateUpTo(Rotation.ISSUE_NEW);
         interrupt(stage(Rotation.ISSUE_NEW), m3, PKI + "ca.key");

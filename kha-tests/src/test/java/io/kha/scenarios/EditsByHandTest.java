@@ -12,6 +12,7 @@ import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.simulation.objects.Merges;
 import io.kha.internal.util.Matches;
@@ -59,6 +60,7 @@ class EditsByHandTest {
     }
 
     @Test
+    @TakesTurns
     void thePrintedLinesKeepEachEdit() {
         HandEdit.ALL.forEach(edit -> edit.make(site.fleet));
         assertEquals(HandEdit.ALL.size(), shown().size(), () -> shown().toString());
@@ -74,6 +76,7 @@ class EditsByHandTest {
     }
 
     @Test
+    @TakesTurns
     void anUpgradeKeepsTheKeysOfSecrets() {
         kha.close();
         site = CrossingSite.withoutDefaults(site.layout);
@@ -104,6 +107,7 @@ class EditsByHandTest {
     }
 
     @Test
+    @TakesTurns
     void probesImagesAndAddressesAreNamed() {
         var address = site.definition.host("m2").address();
         var probe =

@@ -21,6 +21,7 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.base.Names;
@@ -207,6 +208,7 @@ class EditsImportedTest {
     }
 
     @Test
+    @TakesTurns
     void anAdoptionImportsWhatAllMastersHave() throws IOException {
         build();
         fleet.hosts()
@@ -258,6 +260,7 @@ class EditsImportedTest {
     }
 
     @Test
+    @TakesTurns
     void laterEditsComeIntoTheFile() throws IOException {
         build();
         says(

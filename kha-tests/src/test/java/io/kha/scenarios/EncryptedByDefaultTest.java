@@ -21,6 +21,7 @@ import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.SnapshotTimer;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.step.StepId;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
@@ -101,6 +102,7 @@ class EncryptedByDefaultTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "external", "binaries", "certificatesDir"})
+    @TakesTurns
     void aNewClusterEncryptsAndItsBackupBringsTheKeyToFreshHosts(String layout) {
         var cluster = layout(layout);
         var fleet = Built.fleet(cluster);
@@ -122,6 +124,7 @@ class EncryptedByDefaultTest {
     }
 
     @Test
+    @TakesTurns
     void theKeyOutlivesEveryFirstMasterARotationAndAnUpgrade() {
         var others = List.of(Host.of("m4", "10.0.0.14"), Host.of("m5", "10.0.0.15"), Host.of("m6", "10.0.0.16"));
         var all = STACKED.with(c -> c.addWorkers(others.toArray(Host[]::new))).hosts();
@@ -148,6 +151,7 @@ class EncryptedByDefaultTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @TakesTurns
     void theLastMasterHasTheKeyForItsSnapshotAndForItsData(boolean timer) {
         var cluster = STACKED.with(c -> c.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(12)))));
         var fleet = Built.fleet(cluster);
@@ -172,6 +176,7 @@ class EncryptedByDefaultTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "external", "binaries", "certificatesDir"})
+    @TakesTurns
     void anExistingClusterWaitsForTheEditThatItsStatusNames(String layout) {
         var cluster = layout(layout);
         var fleet = Built.withoutDefaults(cluster);
@@ -211,6 +216,7 @@ class EncryptedByDefaultTest {
     }
 
     @Test
+    @TakesTurns
     void failuresWhileEncryptionIsTurnedOnMakeNoSecondKey() {
         var fleet = Built.withoutDefaults(STACKED);
         var kha = Built.kha(fleet);
@@ -256,6 +262,7 @@ class EncryptedByDefaultTest {
     }
 
     @Test
+    @TakesTurns
     void aBackupWithAnotherKeyBringsItsOwn() {
         var fleet = Built.withoutDefaults(STACKED);
         var kha = Built.kha(fleet);
@@ -314,6 +321,7 @@ class EncryptedByDefaultTest {
     }
 
     @Test
+    @TakesTurns
     void aRotationNamesTheWayToReplaceTheKeyAndOlderBackupsOutliveIt() {
         var words = "list it in kubeadm.encryptionKeys";
         var fleet = Built.fleet(STACKED);
@@ -357,6 +365,7 @@ class EncryptedByDefaultTest {
     }
 
     @Test
+    @TakesTurns
     void theSnapshotBeforeAnUpgradeIsRestoredAlthoughTheKeysFileWasMissing() {
         var fleet = Built.fleet(STACKED);
         var key = key(fleet);
@@ -454,6 +463,7 @@ class EncryptedByDefaultTest {
     }
 
     @Test
+    @TakesTurns
     void oidcGroupsGetAPrefixUnlessAnExistingClusterKnowsThemWithout() {
         var cluster = STACKED.with(c -> c.kubeadm(k -> k.oidc(OIDC)));
         var m1 = cluster.masters().getFirst();

@@ -15,6 +15,7 @@ import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.Programs;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.kubeadm.PlainKubeadm;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.testing.Fault;
@@ -101,6 +102,7 @@ class EndpointMovesTest {
     }
 
     @Test
+    @TakesTurns
     void eachKindBecomesEachOtherWithoutAGap() {
         var fleet = Built.fleet(THREE, HOSTS);
         try (var kha = Built.kha(fleet)) {
@@ -124,6 +126,7 @@ class EndpointMovesTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aVipThatTheDefinitionCallsExistingStays_andAHealthPortIsNoApiPort() {
         var fleet = Built.fleet(THREE, HOSTS);
         try (var kha = Built.kha(fleet)) {
@@ -147,6 +150,7 @@ class EndpointMovesTest {
     }
 
     @Test
+    @TakesTurns
     void aPlanSeesThatTheNewEndpointIsClosed_andTheFailureNamesTheWayBack() {
         var fleet = Built.fleet(THREE, HOSTS);
         try (var kha = Built.kha(fleet)) {
@@ -175,6 +179,7 @@ class EndpointMovesTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void anInterruptedMoveEndsWithoutADeadMaster_andAnInterruptedReleaseRestartsNothing() {
         var fleet = Built.fleet(THREE, HOSTS);
         try (var kha = Built.kha(fleet)) {
@@ -292,6 +297,7 @@ class EndpointMovesTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void oneMasterBecomesThreeWithProxiesOrABalancer() {
         List.of(PROXIES, BALANCER).forEach(EndpointMovesTest::oneApplyMakesThreeMasters);
     }

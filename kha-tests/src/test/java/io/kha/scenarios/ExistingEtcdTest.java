@@ -28,6 +28,7 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.fixtures.Fleets;
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
@@ -108,6 +109,7 @@ class ExistingEtcdTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void theClusterIsKeptAndEtcdLeftAlone() {
         fleet.forget();
         assertEquals(3, kha.plan(CLUSTER).executions());
@@ -165,6 +167,7 @@ class ExistingEtcdTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void newCredentialsAreTriedBeforeAnApiserverGetsThem() {
         says(failure(with(e -> OutsideEtcd.withClient(e, OutsideEtcd.authority()))), "bad certificate");
         assertEquals(

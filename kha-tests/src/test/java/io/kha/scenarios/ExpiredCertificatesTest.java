@@ -14,6 +14,7 @@ import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.fixtures.Sample;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -63,6 +64,7 @@ class ExpiredCertificatesTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(Layout.class)
+    @TakesTurns
     void oneApplyBringsTheClusterBack(Layout layout) {
         build(layout);
         offForAYear(fleet.hosts());
@@ -90,6 +92,7 @@ class ExpiredCertificatesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "BINARIES"})
+    @TakesTurns
     void hostsThatStayedOnAreRenewedToo(Layout layout) {
         build(layout);
         fleet.advance(Duration.ofDays(400));
@@ -103,6 +106,7 @@ class ExpiredCertificatesTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"INIT", "EXTERNAL", "BINARIES"})
+    @TakesTurns
     void aWorkerComesBackAlone(Layout layout) {
         build(layout);
         fleet.crash(worker);
@@ -146,6 +150,7 @@ class ExpiredCertificatesTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void anUpgradeWaitsUntilEtcdCanGiveASnapshot() {
         build(Layout.STACKED);
         offForAYear(fleet.hosts());
@@ -175,6 +180,7 @@ class ExpiredCertificatesTest {
     @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"EXTERNAL", "STACKED", "BINARIES"})
+    @TakesTurns
     void aPowerCutAtAnyOperationLosesNothing(Layout layout) {
         build(layout);
         int stride = Sample.stride(29);

@@ -12,6 +12,7 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Rotation;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.io.IOException;
@@ -74,6 +75,7 @@ class ExpiringCaTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "EXTERNAL", "BINARIES"})
+    @TakesTurns
     void aRotationIsTheRemedyBeforeTheyExpire(Layout layout) {
         build(layout.withDefaults(programs), 3645);
         var findings = kha.verify(cluster).findings();
@@ -100,6 +102,7 @@ class ExpiringCaTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void expiredLeavesAreRenewedOnceAndThenTheCasRotated() {
         build(Layout.STACKED.cluster(programs), 3645);
         assertEquals(List.of("renew"), actions(kha.verify(cluster).findings().getFirst()));
@@ -115,6 +118,7 @@ class ExpiringCaTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "EXTERNAL", "BINARIES"})
+    @TakesTurns
     void theManualIsTheRemedyAfterwards(Layout layout) throws Exception {
         build(layout.withDefaults(programs), 3655);
         followTheRemedy();
@@ -124,6 +128,7 @@ class ExpiringCaTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void alsoAfterTheFirstStageOfARotation() throws Exception {
         build(Layout.STACKED.withDefaults(programs), 3645);
         rotate(Rotation.TRUST_BOTH);
@@ -135,6 +140,7 @@ class ExpiringCaTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aCaThatNoLongerSignsStopsNothing() {
         build(Layout.STACKED.withDefaults(programs), 3645);
         rotate(Rotation.TRUST_BOTH, Rotation.ISSUE_NEW);

@@ -15,6 +15,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.testing.Fault;
@@ -116,6 +117,7 @@ class ExternalEtcdIncidentsTest {
 
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    @TakesTurns
     void onlyAFirstBuildStartsOver(boolean stacked, boolean first) {
         var three = stacked ? CLUSTER.with(c -> c.etcd(Etcd.stacked())) : CLUSTER;
         var wanted = first ? three : three.with(c -> c.masters(HOSTS.subList(0, 4)));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Diagnostic;
 import io.kha.Outcome;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ class FilesLostMidwayTest {
     private final CrossingSite site = CrossingSite.running(Layout.INIT);
 
     @Test
+    @TakesTurns
     void theOnlyUpgradedMasterGetsItsManifestsBack() {
         stopBefore(CrossingOperation.UPGRADE, "m1", "remove /var/lib/kha/unfinished-control-plane");
         site.fleet.host("m1").delete(HandEdit.manifest("etcd"));

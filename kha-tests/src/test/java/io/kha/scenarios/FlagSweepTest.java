@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.releases.KubeletFields;
@@ -126,6 +127,7 @@ class FlagSweepTest {
     }
 
     @Test
+    @TakesTurns
     void theFirstRemedyLeadsOut() throws IOException {
         var chosen = Pattern.compile(System.getProperty("kha.flags", ""));
         var all = settings().stream()

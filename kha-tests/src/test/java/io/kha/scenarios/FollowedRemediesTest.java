@@ -16,6 +16,7 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Rotation;
 import io.kha.Wording;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.simulation.scripts.RedHatPrograms;
@@ -334,6 +335,7 @@ class FollowedRemediesTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("chosen")
+    @TakesTurns
     void theProblemIsGone(Row row) {
         var site = row.start().get();
         row.events().forEach(event -> event.accept(site));

@@ -19,6 +19,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Secret;
 import io.kha.ServiceProxy;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
@@ -141,6 +142,7 @@ class GivenNetworksTest {
     }
 
     @Test
+    @TakesTurns
     void cilium_isUpgradedOneMinorVersionAtATime_andOtherAddressesAreALoss() {
         built(Cni.cilium(PODS, "1.18.12"));
         says(kha.plan(with(Cni.cilium(PODS, "1.20.0"))).errors(), "apply the newest release of 1.19 first");
@@ -182,6 +184,7 @@ class GivenNetworksTest {
     }
 
     @Test
+    @TakesTurns
     void aRestoreAndItsUndoing_restartThePodsWhoseAddressesCalicoForgets(@TempDir Path folder) {
         var cluster = built(ONE);
         var backup = Backup.at(folder.resolve("backup")).encrypted(Secret.of("a passphrase for one test"));

@@ -10,6 +10,7 @@ import io.kha.Etcd;
 import io.kha.Outcome;
 import io.kha.Rotation;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.Files;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedHost;
@@ -67,6 +68,7 @@ class HalfWrittenFilesTest extends WithSeededHosts {
         "false, w1, join/kubelet-bootstrap",
         "false, w1, join/control-plane-join"
     })
+    @TakesTurns
     void inABringUp(boolean stacked, String host, String phase) {
         cluster = cluster.with(c -> c.masters(m1, m2, m3));
         cluster = stacked ? cluster.with(c -> c.etcd(Etcd.stacked())) : cluster;
@@ -79,6 +81,7 @@ class HalfWrittenFilesTest extends WithSeededHosts {
     @SlowAfterFirstCase
     @ParameterizedTest
     @CsvSource({"false, upgrade/upload-config", "true, upgrade/upload-config", "true, upgrade/kube-controller-manager"})
+    @TakesTurns
     void inAnUpgradeOfTheOnlyMaster(boolean stacked, String phase) {
         running(c -> c.etcd(stacked ? Etcd.stacked() : cluster.etcd()));
         defineAnUpgrade();
@@ -105,6 +108,7 @@ class HalfWrittenFilesTest extends WithSeededHosts {
                 "admin.conf",
                 "kubelet.conf"
             })
+    @TakesTurns
     void whateverAnUpgradeHasLost(String files) {
         running(c -> c.etcd(Etcd.stacked()));
         cluster = cluster.with(c -> c.kubernetes("1.36.2"));

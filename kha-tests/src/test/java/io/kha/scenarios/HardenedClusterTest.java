@@ -8,6 +8,7 @@ import io.kha.Diagnostic;
 import io.kha.Hardening;
 import io.kha.Rotation;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
@@ -52,6 +53,7 @@ class HardenedClusterTest extends WithSnapshots {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "apart", "stacked", "binaries"})
+    @TakesTurns
     void aRunningClusterIsHardenedRestoredAndTakenBack(String layout) {
         build(layout);
         var plain = cluster;
@@ -74,6 +76,7 @@ class HardenedClusterTest extends WithSnapshots {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"units", "stacked"})
+    @TakesTurns
     void aNewClusterStaysHardenedThroughNewKeysAnUpgradeAndNewMembers(String layout) {
         cluster = hardened();
         build(layout);
@@ -90,6 +93,7 @@ class HardenedClusterTest extends WithSnapshots {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "binaries"})
+    @TakesTurns
     void aBackupComesToBareHosts(String layout) {
         cluster = hardened();
         build(layout);
@@ -104,6 +108,7 @@ class HardenedClusterTest extends WithSnapshots {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aKubeletFromBinariesHasItsDefaultsSpelledOut() {
         cluster = hardened();
         build("binaries");

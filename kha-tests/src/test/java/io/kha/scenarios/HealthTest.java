@@ -20,6 +20,7 @@ import io.kha.Manifests;
 import io.kha.Metrics;
 import io.kha.Report;
 import io.kha.SnapshotTimer;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
@@ -155,6 +156,7 @@ class HealthTest {
     }
 
     @Test
+    @TakesTurns
     void anEditThatIsNotAppliedOnlyDiffers() {
         var upgraded = INIT.with(c -> c.kubernetes("1.36.2"));
         is(upgraded, "works but differs from the definition, can take 1 failure");
@@ -201,6 +203,7 @@ class HealthTest {
     }
 
     @Test
+    @TakesTurns
     void unitsAndTheVipCount() {
         var units = INIT.with(c -> c.binaries(Binaries.units())
                 .etcd(Etcd.external())
@@ -247,6 +250,7 @@ class HealthTest {
     }
 
     @Test
+    @TakesTurns
     void aNewEndpointIsOneDifference_andTheOneInUseIsProbed() {
         var vip = INIT.with(c -> c.endpoint(Endpoint.vip("10.0.0.80")));
         var moved = INIT.with(c -> c.endpoint(Endpoint.vip("10.0.0.81")));

@@ -13,6 +13,7 @@ import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.render.SettingGroup;
@@ -82,6 +83,7 @@ class HiddenDriftTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @TakesTurns
     void anUnfinishedChangeKeepsTheKeysOfSecrets(boolean apiRuns) {
         var fleet = Built.withoutDefaults(SINGLE);
         var master = fleet.host("m1");
@@ -128,6 +130,7 @@ class HiddenDriftTest {
         "350, pki/front-proxy-client.key, m1 m3",
         "350, scheduler.conf, m1 m3"
     })
+    @TakesTurns
     void aRenewalGoesAroundALostFile(int days, String lost, String renewed) {
         var fleet = Built.fleet(CLUSTER);
         var path = "/etc/kubernetes/pki/apiserver.crt";
@@ -156,6 +159,7 @@ class HiddenDriftTest {
     }
 
     @Test
+    @TakesTurns
     void aKubeletDoesNotStartWithBrokenYaml() {
         var fleet = Built.fleet(CLUSTER);
         var master = fleet.host("m1");
@@ -206,6 +210,7 @@ class HiddenDriftTest {
     }
 
     @Test
+    @TakesTurns
     void adviceTellsOfOtherValues() {
         var fleet = Built.fleet(CLUSTER);
         Map.of("m1", "3h", "m2", "4h").forEach((host, value) -> {
@@ -245,6 +250,7 @@ class HiddenDriftTest {
     }
 
     @Test
+    @TakesTurns
     void settingsReachApiserversThatAreAllDown() {
         var fleet = Built.fleet(CLUSTER);
         CLUSTER.masters().forEach(it -> new HandEdit(it.name(), APISERVER, "", "", ":2379", ":1").make(fleet));
@@ -257,6 +263,7 @@ class HiddenDriftTest {
     }
 
     @Test
+    @TakesTurns
     void oneApplyRepairsAnExpiredSingleMaster() {
         var fleet = Built.fleet(SINGLE);
         fleet.advance(Duration.ofDays(400));

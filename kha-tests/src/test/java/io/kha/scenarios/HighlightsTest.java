@@ -20,6 +20,7 @@ import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -153,6 +154,7 @@ class HighlightsTest {
     }
 
     @Test
+    @TakesTurns
     void editsAndEffectsAsData() throws IOException {
         var upgrade = BUILT.replace("1.35.8", "1.36.4").replace("10.0.0.22", "10.0.0.22, 10.0.0.23");
         var expected = """

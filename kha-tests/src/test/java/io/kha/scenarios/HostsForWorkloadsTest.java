@@ -16,6 +16,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Pool;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.NeededPackages;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.render.KubeletState;
@@ -129,6 +130,7 @@ class HostsForWorkloadsTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "BINARIES"})
+    @TakesTurns
     void aPoolsSystemHoldsAndFollowsItsHosts(Layout layout) {
         given(layout);
         on(FIRST).sysctl(MAPS, "70000");
@@ -343,6 +345,7 @@ class HostsForWorkloadsTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "BINARIES"})
+    @TakesTurns
     void staticPoliciesChangeOnDrainedNodes(Layout layout) {
         given(layout);
         var pinned = cluster.with(c -> c.pools(POOL.kubelet(PINNED)));
@@ -366,6 +369,7 @@ class HostsForWorkloadsTest {
     @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "BINARIES"})
+    @TakesTurns
     void aChangeOfAllNodesGoesOnAfterEachFailure(Layout layout) {
         given(layout);
         var pinned = cluster.with(c -> c.kubeadm(k -> k.kubelet(PINNED)));
@@ -376,6 +380,7 @@ class HostsForWorkloadsTest {
 
     @Test
     @Tag("slow")
+    @TakesTurns
     void oneOfThreeMastersGoesOnAfterItsRestart() {
         var three = Layout.STACKED.cluster(folder);
         fleet = Built.fleet(three);

@@ -22,6 +22,7 @@ import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.SnapshotTimer;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -133,6 +134,7 @@ class HostsOwnFilesTest {
     }
 
     @Test
+    @TakesTurns
     void aFileThatWasThereComesBackAsItWas() {
         var host = running(PLAIN);
         var dropIn = "/etc/containerd/conf.d/own.toml";
@@ -153,6 +155,7 @@ class HostsOwnFilesTest {
     }
 
     @Test
+    @TakesTurns
     void aResetGivesBackWhatWasThereAndNamesTheOtherFiles() {
         var host = running(PLAIN);
         var cloud = "/etc/kubernetes/cloud.conf";
@@ -207,6 +210,7 @@ class HostsOwnFilesTest {
     }
 
     @Test
+    @TakesTurns
     void theMoveToContainerdLeavesACopyOfItsConfiguration() {
         var docker = PLAIN.with(c -> c.kubernetes("1.23.17").runtime(ContainerRuntime.docker()));
         var host = running(docker);
@@ -339,6 +343,7 @@ class HostsOwnFilesTest {
     }
 
     @Test
+    @TakesTurns
     void aFileOfTheControlPlaneReachesNoOtherMasterAfterAFailure() {
         var first = encrypted(TWO, "one=1");
         running(first);
@@ -393,6 +398,7 @@ class HostsOwnFilesTest {
     }
 
     @Test
+    @TakesTurns
     void aControlPlaneThatIsDownGetsItsFileAtOnce_alsoASecretOne() {
         Function<String, Cluster> secret = text -> flag(PLAIN, APISERVER, FLAG, KEYS)
                 .with(c -> c.system(s -> s.file(KEYS, ConfigFile.secret(Secret.of(text)))));
@@ -427,6 +433,7 @@ class HostsOwnFilesTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void fromBinariesTheSameHolds_andTheFilesOfPackagesComeBack() {
         var units =
                 TWO.with(c -> c.binaries(Binaries.units()).etcd(Etcd.external()).programs(Built.PROGRAMS));

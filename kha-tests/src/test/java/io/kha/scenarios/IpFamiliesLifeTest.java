@@ -20,6 +20,7 @@ import io.kha.Kubeadm.Component;
 import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,6 +59,7 @@ class IpFamiliesLifeTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @TakesTurns
     void aDualStackIsKept(boolean binaries, @TempDir Path folder) {
         var four = binaries ? ONLY_FOUR.with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units())) : ONLY_FOUR;
         var both = four.with(c -> c.dualStack(SIX));

@@ -13,6 +13,7 @@ import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Secret;
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.kubernetes.Token;
@@ -165,6 +166,7 @@ class IssuerChangeTest {
     }
 
     @Test
+    @TakesTurns
     void theRemedyForAudiencesKeepsTheFormerIssuerAlsoIfThatSignsAgain() {
         start(Layout.STACKED);
         apply(with(FLAG, OWN));
@@ -178,6 +180,7 @@ class IssuerChangeTest {
 
     @ParameterizedTest
     @MethodSource("layouts")
+    @TakesTurns
     void aNewIssuerKeepsTheFormerOneUntilItIsDropped(Layout layout) {
         start(layout);
         assertTrue(kha.plan(with(FLAG, OWN)).diff().contains("pods keep their tokens"));
@@ -205,6 +208,7 @@ class IssuerChangeTest {
 
     @ParameterizedTest
     @MethodSource("podsOrUnits")
+    @TakesTurns
     void anInterruptedChangeRefusesNoToken(Layout layout) {
         start(layout);
         var next = with(FLAG, OWN);
@@ -222,6 +226,7 @@ class IssuerChangeTest {
 
     @ParameterizedTest
     @MethodSource("podsOrUnits")
+    @TakesTurns
     void restoresKeepBothIssuers(Layout layout, @TempDir Path folder) {
         start(layout);
         var before = Backup.at(folder.resolve("before"));
@@ -240,6 +245,7 @@ class IssuerChangeTest {
 
     @ParameterizedTest
     @MethodSource("releasesWithoutLists")
+    @TakesTurns
     void releasesWithoutListsKeepItToo(String version) {
         cluster = CrossingSite.bare(Layout.STACKED).definition.with(c -> c.kubernetes(version));
         fleet = CrossingSite.bare(Layout.STACKED).fleet;
@@ -255,6 +261,7 @@ class IssuerChangeTest {
     /** Before Kubernetes 1.29, a patch cannot take the former issuer out of what the restored kubeadm-config gives a joining master. */
     @ParameterizedTest
     @MethodSource("editsBeforeARestore")
+    @TakesTurns
     void aMasterThatJoinsInARestoreGetsNoIssuerTwice(boolean applied, boolean otherEdit, @TempDir Path folder) {
         var former = "https://id.example.org";
         cluster = CrossingSite.bare(Layout.STACKED).definition.with(c -> c.kubernetes("1.28.15"));
@@ -327,6 +334,7 @@ class IssuerChangeTest {
 
     @ParameterizedTest
     @MethodSource("podsOrUnits")
+    @TakesTurns
     void anAudienceGoesOnlyWhenItIsNamed(Layout layout) {
         start(layout);
         assertRefused(with("api-audiences", "api"), "set api-audiences to [api, " + USUAL + "]");
@@ -339,6 +347,7 @@ class IssuerChangeTest {
     }
 
     @Test
+    @TakesTurns
     void theOnlyAudienceOfOlderTokensStaysUntilTheyAreReplaced() {
         start(Layout.STACKED);
         apply(with("api-audiences", "api," + USUAL));
@@ -349,6 +358,7 @@ class IssuerChangeTest {
 
     @ParameterizedTest
     @MethodSource("podsOrUnits")
+    @TakesTurns
     void aSigningKeyIsAcceptedBeforeItSigns(Layout layout) {
         start(layout);
         var other = ConfigFile.secret(Secret.of(fleet.host("m1").text(PKI + "front-proxy-ca.key")));
@@ -370,6 +380,7 @@ class IssuerChangeTest {
 
     @ParameterizedTest
     @MethodSource("podsOrUnits")
+    @TakesTurns
     void clientsOfTheClustersCaStayAccepted(Layout layout) {
         start(layout);
         var own = fleet.host("m1").text(PKI + "ca.crt");

@@ -15,6 +15,7 @@ import io.kha.Etcd;
 import io.kha.Kubeadm.Component;
 import io.kha.Programs;
 import io.kha.Rotation;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.util.Lists;
@@ -64,6 +65,7 @@ class JudgedEditsTest {
             etcd | enable-v2=true | does not start with it
             etcd | force-new-cluster=true | drops all other members
             """)
+    @TakesTurns
     void aHarmfulOrInvalidFlagIsPutBack(String program, String flag, String why) {
         try (var operator = new FirstRemedy()) {
             operator.fleet.host("m2").write("/etc/kubernetes/pki/audit.yaml", "kind: Policy\n");
@@ -176,6 +178,7 @@ class JudgedEditsTest {
             etcd | initial-cluster-state | mine | etcd does not start
             kube-controller-manager | allocate-node-cidrs | false | another --allocate-node-cidrs
             """)
+    @TakesTurns
     void aWrongValueThatKubeadmDerivesIsAnError(String program, String flag, String value, String why) {
         try (var operator = new FirstRemedy()) {
             var edit = HandEdit.setting(program, flag, value);
@@ -319,6 +322,7 @@ class JudgedEditsTest {
 
     @ParameterizedTest
     @CsvSource({"true, false", "false, false", "false, true"})
+    @TakesTurns
     void anEtcdThatForcesANewClusterGetsNoMember(boolean inAdoption, boolean asVariable) {
         try (var operator = ofKubeadm()) {
             var kha = operator.kha;
@@ -341,6 +345,7 @@ class JudgedEditsTest {
     }
 
     @Test
+    @TakesTurns
     void anEditOfANodeThatIsNotAdoptedYetIsKeptAfterTheAdoption() {
         try (var operator = ofKubeadm()) {
             var path = HandEdit.manifest("kube-apiserver");

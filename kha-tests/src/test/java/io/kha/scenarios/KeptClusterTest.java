@@ -22,6 +22,7 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Wording;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -161,6 +162,7 @@ class KeptClusterTest {
     }
 
     @Test
+    @TakesTurns
     void anAbsentWorkerLetsNoTwoGoAtOnce() {
         given(cluster.with(c -> c.workers(workers)));
         fleet.crash(host(workers.get(1)));
@@ -179,6 +181,7 @@ class KeptClusterTest {
     }
 
     @Test
+    @TakesTurns
     void upgradesThatCannotWorkAreRefused() {
         given(cluster);
         refuses(kha.plan(cluster.with(c -> c.kubernetes("1.37.0"))), "upgrade to 1.36 first");
@@ -197,6 +200,7 @@ class KeptClusterTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void dockerIsLeftOnTheWayTo124() {
         given(cluster.with(c -> c.kubernetes("1.23.17")));
         become(cluster.with(c -> c.kubernetes("1.24.17")));
@@ -207,6 +211,7 @@ class KeptClusterTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @CsvSource({"init, 1.35.6", "external, 1.35.6", "external, 1.20.2"})
+    @TakesTurns
     void mastersComeAndGo(String layout, String version) {
         var base = InitLayout.inCase(
                 layout, cluster.with(c -> c.kubernetes(version).network(Cni.bridge("10.244.0.0/16"))));
@@ -226,6 +231,7 @@ class KeptClusterTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external"})
+    @TakesTurns
     void aDeadFounderIsReplacedAndResetWhenItComesBack(String layout) {
         layout(layout);
         given(cluster);
@@ -242,6 +248,7 @@ class KeptClusterTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external"})
+    @TakesTurns
     void aMasterThatDiesInAnUpgradeIsReplaced(String layout) {
         layout(layout);
         given(cluster);
@@ -288,6 +295,7 @@ class KeptClusterTest {
 
     @ParameterizedTest
     @CsvSource({"init, 350", "external, 350", "external, 400"})
+    @TakesTurns
     void certificatesAreRenewed(String layout, int days) {
         layout(layout);
         given(cluster);
@@ -301,6 +309,7 @@ class KeptClusterTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external"})
+    @TakesTurns
     void hostsAreUpdatedOnceForEachName(String layout) {
         layout(layout);
         given(cluster.with(c -> c.maintenance(m -> m.hostUpdate("2026-11"))));
@@ -397,6 +406,7 @@ class KeptClusterTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external"})
+    @TakesTurns
     void hostsAndClustersAreReset(String layout) {
         layout(layout);
         given(cluster);

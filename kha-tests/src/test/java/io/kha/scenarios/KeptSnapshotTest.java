@@ -18,6 +18,7 @@ import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.fixtures.Plans;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import java.io.IOException;
@@ -53,6 +54,7 @@ class KeptSnapshotTest extends WithSnapshots {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "units", "containers", "stacked", "apart", "binaries"})
+    @TakesTurns
     void anUpgradeIsTakenBackByItsSnapshot(String layout) throws IOException {
         build(layout);
         assertEquals(List.of(), kept());
@@ -124,6 +126,7 @@ class KeptSnapshotTest extends WithSnapshots {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void attemptsAtOneUpgradeDoNotPushItsFirstSnapshotOut() throws IOException {
         cluster = cluster.with(c -> c.masters(hosts.subList(0, 3)));
         build("units");

@@ -11,6 +11,7 @@ import io.kha.Health;
 import io.kha.Kha;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.pki.ServiceAccountKeys;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -66,6 +67,7 @@ class KeysTest {
         "BINARIES, 1, apiserver.key, sa.key, does not match",
         "BINARIES, 3, ../proxy.conf, junk, cannot be parsed"
     })
+    @TakesTurns
     void aDamagedFileIsRepaired(Layout layout, int host, String file, String text, String finding) {
         build(layout);
         replace(host(host), path(file), text.contains(".") ? host(2).text(path(text)) : text);
@@ -78,6 +80,7 @@ class KeysTest {
 
     @ParameterizedTest
     @CsvSource({"STACKED, etcd/peer", "BINARIES, apiserver"})
+    @TakesTurns
     void anotherMastersCertificateIsReplaced(Layout layout, String pair) {
         build(layout);
         List.of(".crt", ".key").forEach(it -> replace(host(1), PKI + pair + it, host(0).text(PKI + pair + it)));

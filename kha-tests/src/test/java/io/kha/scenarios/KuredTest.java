@@ -15,6 +15,7 @@ import io.kha.Event;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.render.AccountIssuers;
@@ -108,6 +109,7 @@ class KuredTest {
     }
 
     @Test
+    @TakesTurns
     void aLockThatStaysFailsTheApplyBeforeAnyRestart_unlessItExpiresOrNamesNoNode() {
         install("kured", "");
         lock("{\"nodeID\": \"m3\", \"created\": \"2020-01-01T00:00:00Z\", \"TTL\": 0}");

@@ -27,6 +27,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -146,6 +147,7 @@ class LeftWorkTest {
     }
 
     @Test
+    @TakesTurns
     void anEditThatNeedsTheApiDoesNotBlockARestoreWithoutAQuorum() {
         var before = define(c -> c.hardening(Hardening.cis()).kubeadm(k -> k.encryptionKeys(KEY)));
         loseQuorum();
@@ -161,6 +163,7 @@ class LeftWorkTest {
     }
 
     @Test
+    @TakesTurns
     void mastersThatJoinWithTheBackupsFlagsCatchUp_alsoAfterASavedPlanWasResumedAndTheEditDropped() {
         var backup = backUp();
         kha.apply(kha.plan(verbosity("2"))).orThrow();
@@ -285,6 +288,7 @@ class LeftWorkTest {
     }
 
     @Test
+    @TakesTurns
     void mastersJoinWithoutInvalidEdits_alsoInASecondAttempt() {
         kha.apply(kha.plan(define(c -> c.system(s -> s.packages("nfs-common")))))
                 .orThrow();
@@ -318,6 +322,7 @@ class LeftWorkTest {
     }
 
     @Test
+    @TakesTurns
     void noHostJoinsWithSettingsWhoseFilesOrImagesItCannotGet() {
         var ca = "/etc/ssl/certs/login.pem";
         define(c -> c.system(s -> s.file(ca, ConfigFile.text("a")))
@@ -387,6 +392,7 @@ class LeftWorkTest {
     }
 
     @Test
+    @TakesTurns
     void unitsStartAgainWithTheFlagsThatTheyHad() {
         var units = define(c -> c.etcd(Etcd.external())
                 .endpoint(Endpoint.vip("10.0.0.9"))
@@ -480,6 +486,7 @@ class LeftWorkTest {
     }
 
     @Test
+    @TakesTurns
     void theReleaseOfAFormerVipIsPostponedWhileAWorkerIsAway() {
         var hosts = Built.fleet(define(c -> c.endpoint(Endpoint.vip("10.0.0.9"))));
         try (var other = Built.kha(hosts)) {

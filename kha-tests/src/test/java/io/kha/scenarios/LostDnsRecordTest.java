@@ -16,6 +16,7 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Connection;
@@ -105,6 +106,7 @@ class LostDnsRecordTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"w2", "m1"})
+    @TakesTurns
     void theHostIsUnreachableAndKeepsItsAddress(String host) {
         lost.add(host);
         nightlyCallsWork(CLUSTER, host);

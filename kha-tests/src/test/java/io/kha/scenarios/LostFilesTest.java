@@ -12,6 +12,7 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -67,6 +68,7 @@ class LostFilesTest {
         "w1, pki/ca.crt /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env /var/lib/kubelet/pki/kubelet-client-current.pem",
         "w1, kubelet.conf " + TOML + " " + INSTANCE
     })
+    @TakesTurns
     void oneApplyWritesThemAgain(String host, String names) {
         var paths = Stream.of(names.split(" "))
                 .map(name -> name.startsWith("/") ? name : K8S + name)
@@ -82,6 +84,7 @@ class LostFilesTest {
     }
 
     @Test
+    @TakesTurns
     void aRepairBesideAnUpgradeKeepsTheRunningVersion() {
         master.delete(SCHEDULER);
         master.delete(K8S + "kubelet.conf");
@@ -97,6 +100,7 @@ class LostFilesTest {
     }
 
     @Test
+    @TakesTurns
     void etcdGetsItsManifestDuringAnUpgradeOfItsMinorVersion() {
         var hosts = Built.fleet(CLUSTER.with(c -> c.kubernetes("1.33.5")));
         hosts.failAt(

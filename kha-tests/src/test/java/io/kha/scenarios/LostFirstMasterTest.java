@@ -18,6 +18,7 @@ import io.kha.Kubeadm.Component;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.testing.Fault;
@@ -77,6 +78,7 @@ class LostFirstMasterTest {
     }
 
     @Test
+    @TakesTurns
     void removalsReachTheOtherMasters_alsoInAnOlderCluster() {
         var site = configured();
         Built.withoutInitCopies(site.fleet);
@@ -172,6 +174,7 @@ class LostFirstMasterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"policy", "file", "registry"})
+    @TakesTurns
     void aRestoreKnowsTheFormerSettings(String edit) {
         var site = configured();
         try (var kha = Built.kha(site.fleet)) {
@@ -199,6 +202,7 @@ class LostFirstMasterTest {
         "ENCRYPTION, m1, apiserver, m3, /etc/kubernetes/manifests/kube-apiserver.yaml, kha-encryption.yaml",
         "SETTINGS, m1, kubelet, w2, /var/lib/kubelet/config.yaml, maxPods: 50"
     })
+    @TakesTurns
     void theChangeReachesTheOtherNodes(
             CrossingOperation operation, String stoppedOn, String note, String node, String path, String value) {
         for (boolean older : List.of(false, true)) {

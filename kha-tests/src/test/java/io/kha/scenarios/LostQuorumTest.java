@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kha.Diagnostic;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ class LostQuorumTest extends WithSnapshots {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "stacked", "binaries"})
+    @TakesTurns
     void stoppedMembersAreOneFindingBesideOtherFaults(String layout) {
         threeMasters(layout);
         for (var member : List.of(host(0), host(1))) {

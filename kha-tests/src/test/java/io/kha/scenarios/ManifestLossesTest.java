@@ -17,6 +17,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedOp;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -305,6 +306,7 @@ class ManifestLossesTest {
     }
 
     @Test
+    @TakesTurns
     void aJobThatDeletesItselfRunsOnceForEachContent() {
         apply(MAP.formatted("a: x"));
         apply(MAP.formatted("a: x"), JOB.formatted(1));

@@ -21,6 +21,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -315,6 +316,7 @@ public class ManifestsTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aNewClusterFromBinariesGetsThemLast_andAnUpgradeDoesOnlyWhatTheDefinitionAsks() {
         var shop = with(Manifests.of("shop", SHOP));
         Converged.to(kha, with(Manifests.of("shop", SHOP), maps("dropped", "one")));

@@ -19,6 +19,7 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.Program;
@@ -122,6 +123,7 @@ class NetworkOutageTest {
 
     /** All points with {@code -Dkha.stride=1}. */
     @TestFactory
+    @TakesTurns
     Stream<DynamicTest> anUpgradeGoesOnFromAnyPoint() {
         var points = points();
         int stride = Sample.stride(points.size() / 10 | 1);
@@ -173,6 +175,7 @@ class NetworkOutageTest {
     }
 
     @Test
+    @TakesTurns
     void thePlanOfAStageWaitsForHostsAndNames_andAnOrdinaryPlanDoesNot() {
         var link = new Link(Built.fleet(OLD));
         link.fleet.failAlways(_ -> link.isDown(), Fault.lostBefore());

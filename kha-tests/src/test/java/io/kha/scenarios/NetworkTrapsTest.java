@@ -14,6 +14,7 @@ import io.kha.Leader;
 import io.kha.Manifests;
 import io.kha.Oidc;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -54,6 +55,7 @@ class NetworkTrapsTest extends WithSnapshots {
 
     @ParameterizedTest
     @ValueSource(strings = {"units", "stacked", "apart", "binaries"})
+    @TakesTurns
     void aBuildWhoseDnsWouldNotStartIsRefused(String layout) {
         define(layout);
         start(SimulatedFleet.of(hosts));
@@ -172,6 +174,7 @@ class NetworkTrapsTest extends WithSnapshots {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void aChartThatTakesAPortFailsItsApplyAndHoldsUpNothingElse() throws IOException {
         build("units");
         var without = newFile();
@@ -213,6 +216,7 @@ class NetworkTrapsTest extends WithSnapshots {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"units", "binaries"})
+    @TakesTurns
     void amongMastersWithOneHostNameTheProgramsTellWhichOneLeads(String layout) {
         cluster = cluster.with(c -> c.masters(hosts.subList(0, 3)));
         define(layout);
@@ -254,6 +258,7 @@ class NetworkTrapsTest extends WithSnapshots {
 
     @ParameterizedTest
     @ValueSource(strings = {"units", "binaries"})
+    @TakesTurns
     void apiserversAndVerifyAskAnIssuerThroughTheProxy(String layout) {
         build(layout);
         var issuer = "https://login.example.com/tenant";

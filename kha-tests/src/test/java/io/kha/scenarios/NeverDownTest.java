@@ -12,6 +12,7 @@ import io.kha.Health.State;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.Restarts;
 import io.kha.testing.SimulatedFleet;
@@ -78,18 +79,21 @@ class NeverDownTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "vip", "binaries"})
+    @TakesTurns
     void throughABuild(String layout) {
         watched(SimulatedFleet.of(cluster(layout)), cluster(layout));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "vip"})
+    @TakesTurns
     void throughAnUpgrade(String layout) {
         watched(Built.fleet(cluster(layout)), cluster(layout).with(c -> c.kubernetes("1.36.2")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "vip"})
+    @TakesTurns
     void aroundReboots(String layout) {
         var cluster = cluster(layout);
         var fleet = Built.fleet(cluster);

@@ -14,6 +14,7 @@ import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Outcome;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +54,7 @@ class NewAddressesTest extends WithSeededHosts {
 
     @ParameterizedTest
     @ValueSource(strings = {"one", "three", "external"})
+    @TakesTurns
     void verifyNamesTheAddressesAndItsRemedyKeepsTheData(String layout) {
         running(layout);
         fleet.ask("POST", DATA, "application/json", """
@@ -106,6 +108,7 @@ class NewAddressesTest extends WithSeededHosts {
     }
 
     @Test
+    @TakesTurns
     void mastersWithBothAddressesAreRefusedAndReplacedInTurn() {
         running("three");
         cluster.masters().forEach(this::giveBoth);

@@ -28,6 +28,7 @@ import io.kha.Rotation;
 import io.kha.Run;
 import io.kha.RunEvent;
 import io.kha.Wording;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.ClusterClient;
 import io.kha.step.Fleet;
@@ -70,6 +71,7 @@ class OtherClustersTest {
     }
 
     @Test
+    @TakesTurns
     void everyMethodRefuses_andTellsOfItsStartAndEnd(@TempDir Path folder) throws Exception {
         var values = new HashMap<Class<?>, Object>();
         var made = Backup.at(folder.resolve("backup"));

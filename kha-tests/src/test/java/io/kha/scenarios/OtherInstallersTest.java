@@ -24,6 +24,7 @@ import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.fixtures.Fleets;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.simulation.host.HostParts;
@@ -257,6 +258,7 @@ class OtherInstallersTest {
     }
 
     @Test
+    @TakesTurns
     void kubespraysClusterGetsAWorkerAndIsUpgradedWithItsKubeletsSettings() {
         givenKubespray();
         var more = adoptedWithOneMoreWorker();

@@ -20,6 +20,7 @@ import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Pool;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
@@ -130,6 +131,7 @@ class PoolsTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"INIT", "STACKED", "BINARIES"})
+    @TakesTurns
     void changesReachRunningNodesAndWhatOthersSetStays(Layout layout) {
         var cluster = given(small(layout));
         isGpu(GPU);

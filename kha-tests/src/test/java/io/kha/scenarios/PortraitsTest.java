@@ -11,6 +11,7 @@ import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.Kha;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Executed;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -104,6 +105,7 @@ class PortraitsTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @MethodSource("io.kha.testing.SimulatedFleet#portraits")
+    @TakesTurns
     void isBuiltAndRebooted(String portrait) {
         fresh(TUTORIAL, portrait);
         assertEquals(portrait.endsWith("-installer"), swaps(worker));

@@ -19,6 +19,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Rotation;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.nio.file.Path;
@@ -109,6 +110,7 @@ class ProvidersTest {
     }
 
     @Test
+    @TakesTurns
     void superAdminStaysAndIsRenewedIfItIsAdoptedOrMounted() {
         given(THREE, "10.0.0.80");
         withoutKha();
@@ -150,6 +152,7 @@ class ProvidersTest {
     }
 
     @Test
+    @TakesTurns
     void theMasterWhoseNameIsTheEndpointStays() {
         given(THREE, "10.0.0.11");
         says(kha.verify(THREE).health(), "can take no failure: it has 1 master as its endpoint");
@@ -170,6 +173,7 @@ class ProvidersTest {
     }
 
     @Test
+    @TakesTurns
     void onlyKubeVipsThatWorkCount() {
         given(THREE, "10.0.0.80");
         says(kha.status(THREE).health(), "can take 1 failure: kha cannot tell who provides the endpoint");
@@ -239,6 +243,7 @@ class ProvidersTest {
     }
 
     @Test
+    @TakesTurns
     void khasOwnKeepalivedProvidesAnExistingEndpoint() {
         given(THREE.with(c -> c.endpoint(Endpoint.vip("10.0.0.80"))), "10.0.0.80");
         withoutKha();
@@ -255,6 +260,7 @@ class ProvidersTest {
     }
 
     @Test
+    @TakesTurns
     void anApiserverIsNotBoundAwayFromItsEndpoint() {
         given(THREE, "10.0.0.80");
         var bound = THREE.with(

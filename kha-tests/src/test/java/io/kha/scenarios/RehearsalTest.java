@@ -19,6 +19,7 @@ import io.kha.Kubeadm;
 import io.kha.Rehearsal;
 import io.kha.Secret;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -206,6 +207,7 @@ class RehearsalTest {
     }
 
     @Test
+    @TakesTurns
     void aStreamNeedsAKeyOrConsent() {
         backedUp();
         fleet.forget();

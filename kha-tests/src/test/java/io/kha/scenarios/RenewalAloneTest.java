@@ -23,6 +23,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.testing.Fault;
@@ -77,6 +78,7 @@ class RenewalAloneTest extends WithSeededHosts {
 
     @ParameterizedTest
     @CsvSource({"init,350", "init,400", "external,350", "external,400", "binaries,350", "binaries,400"})
+    @TakesTurns
     void noPendingEditTakesEffect(String layout, int days) {
         running(layout);
         var other = new Issuer(new SecureRandom(), () -> fleet.simulatedKey().orElseThrow())
@@ -113,6 +115,7 @@ class RenewalAloneTest extends WithSeededHosts {
 
     @ParameterizedTest
     @ValueSource(strings = {"init", "external", "binaries"})
+    @TakesTurns
     void theNextNightEndsAnInterruptedOne(String layout) {
         running(layout);
         fleet.advance(Duration.ofDays(350));

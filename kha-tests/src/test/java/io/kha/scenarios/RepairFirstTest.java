@@ -26,6 +26,7 @@ import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.document.PlanInternals;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
@@ -141,6 +142,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void aMasterThatReplacesOneInAnUpgradeJoinsBeforeAnyRestart() {
         failsAt(NEW, "m2", "kubeadm upgrade");
         dies("m2");
@@ -155,6 +157,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void beforeTheFirstMasterIsUpgradedItsSuccessorJoinsWithTheOldVersion() {
         failsAt(NEW, "m1", "kubeadm upgrade");
         dies("m1");
@@ -170,6 +173,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void anUpgradeOutlivesTheOnlyUpgradedMaster() {
         failsAt(NEW, "m2", "kubeadm upgrade");
         dies("m1");
@@ -198,6 +202,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void kubeletsWaitForAnAbsentMaster_andAWorkerJoinsMeanwhile() {
         failsAt(NEW, "m1", "script drain");
         dies("m1");
@@ -221,6 +226,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void aWorkerJoinsBetweenTwoWindows_andAHoldCallsTheDrainOff() {
         failsAt(NEW, "w1", "kubeadm upgrade");
         says(node("w1"), "io.kha/cordoned");
@@ -248,6 +254,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void noMasterJoinsWithoutTheFilesThatPostponedSettingsReplace() {
         Function<String, Cluster> audited = level -> OLD.with(c -> c.kubeadm(
                 k -> k.auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: " + level + "}]}")));
@@ -282,6 +289,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void aWorkerJoinsWithAStaticPolicyBeforeOthersAreDrainedForIt() {
         var saved = kha.plan(grown(PINNED)).toJson();
         failsAt(grown(PINNED), "m1", "script drain");
@@ -292,6 +300,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void encryptionKeepsNoWorkerBehindTheDrainsForAPolicy() {
         var wanted = grown(PINNED).with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
         fleet.forget();
@@ -302,6 +311,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void inABegunUpgradeAWorkerWaitsOnlyForThePolicyOfMasters() {
         failsAt(NEW, "m2", "kubeadm upgrade");
         var wanted = grown(PINNED).with(c -> c.kubernetes("1.37.2"));
@@ -313,6 +323,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void aPolicyThatOnlyANewWorkerHasCanBeTakenBack() {
         var now = LocalTime.ofInstant(fleet.clock().instant(), ZoneOffset.UTC);
         var later = new MaintenanceWindow(now.plusHours(5), now.plusHours(6), ZoneOffset.UTC);
@@ -336,6 +347,7 @@ class RepairFirstTest {
 
     @ParameterizedTest
     @CsvSource({"m1 w1, false, m1 w2 m1 w1", "w1, true, w2 w1 m1", "m1 w1, true, m1 w2 w1 m1"})
+    @TakesTurns
     void aWorkerWaitsOnlyForTheRuntimeOfMasters(String packaged, boolean held, String order) {
         on(SimulatedFleet.of(List.of(hosts("m1 w1 w2"))));
         var binary = "/usr/bin/containerd";
@@ -363,6 +375,7 @@ class RepairFirstTest {
 
     @ParameterizedTest
     @CsvSource({"w1, w2 w1 m1 w1", "m1, m1 w2 w1 m1 w1"})
+    @TakesTurns
     void aWorkerJoinsBeforeAnotherLeavesDocker(String blocked, String order) {
         on(SimulatedFleet.of(List.of(hosts("m1 w1 w2"))));
         var docker = OLD.with(c -> c.masters(hosts("m1"))
@@ -379,6 +392,7 @@ class RepairFirstTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @TakesTurns
     void aDeadMemberIsReplacedBeforeAnExternalEtcdIsUpgraded(boolean containers) {
         Function<String, Cluster> with = version -> containers
                 ? OLD.with(c -> c.workers(List.of())
@@ -441,6 +455,7 @@ class RepairFirstTest {
     }
 
     @Test
+    @TakesTurns
     void aRepairHoldsUpOnlyWhatNeedsItsHost() {
         var out = OLD.with(c -> c.outForRepair("m3"));
         var tainted = out.with(c -> c.workers(hosts("w1"))

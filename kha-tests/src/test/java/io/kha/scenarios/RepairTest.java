@@ -28,6 +28,7 @@ import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
@@ -163,6 +164,7 @@ class RepairTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external", "stacked", "binaries"})
+    @TakesTurns
     void aWorkerMissesAnUpgradeAndGetsPodsOnlyAtTheNewVersion(String layout) {
         var cluster = built(layout);
         barePod();
@@ -211,6 +213,7 @@ class RepairTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"init", "external", "stacked", "binaries"})
+    @TakesTurns
     void aMasterGoesOutAndNothingRisksTheQuorum(String layout, @TempDir Path folder) throws Exception {
         var cluster = built(layout);
         var out = out(cluster, "m1");

@@ -11,6 +11,7 @@ import io.kha.Definition;
 import io.kha.Endpoint;
 import io.kha.InvalidClusterException;
 import io.kha.Kubeadm;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.host.Processes;
@@ -105,6 +106,7 @@ class RepeatedFlagsTest {
 
     @ParameterizedTest
     @CsvSource({"STACKED, 1.34.2", "STACKED, 1.27.2", "BINARIES, 1.34.2"})
+    @TakesTurns
     void componentsGetTheValuesInTheirOrder(Layout layout, String version) {
         var site = CrossingSite.bare(layout);
         try (var kha = Built.kha(site.fleet)) {
@@ -124,6 +126,7 @@ class RepeatedFlagsTest {
     }
 
     @Test
+    @TakesTurns
     void aValueThatIsAddedByHandIsFoundAndImported() {
         var site = CrossingSite.running(Layout.STACKED);
         var cluster = site.definition.with(c -> c.kubeadm(k -> k.extraArg(APISERVER, CLAIM, "z=1", "a=2")));

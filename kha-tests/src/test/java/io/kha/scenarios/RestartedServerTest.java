@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
 import io.kha.k8s.LoopbackHost;
@@ -87,6 +88,7 @@ class RestartedServerTest {
 
     @Test
     @Timeout(120)
+    @TakesTurns
     void aRealApiserverWithoutEtcdIsGivenUpWithinHalfAMinute(@TempDir Path folder) throws Throwable {
         var programs = LabPrograms.find();
         assumeTrue(programs.isPresent(), "no kube-apiserver of 1.34 or later and etcd in the lab's cache");

@@ -16,6 +16,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Rotation;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.k8s.Examples;
@@ -241,6 +242,7 @@ class RotatedObjectsTest {
     /** The hosts are simulated. The test is the controller-manager, and acts only when kha has found that it must wait. */
     @Tag("slow")
     @Test
+    @TakesTurns
     void aRealApiserverTakesTheOperationsAndEndsNoWaitEarly(@TempDir Path folder) throws Exception {
         var programs = LabPrograms.find();
         assumeTrue(programs.isPresent(), "no kube-apiserver of 1.34 or later and etcd in the lab's cache");

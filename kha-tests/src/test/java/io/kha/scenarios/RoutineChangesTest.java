@@ -21,6 +21,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.Deferred;
 import io.kha.testing.Fault;
@@ -133,6 +134,7 @@ class RoutineChangesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @TakesTurns
     void aJoinLeavesAScaledAddonAlone_alsoWhenItIsResumed(boolean chart) throws IOException {
         var grown = applied(addon(chart, WEB.formatted(""))).with(c -> c.workers(W1, W2, W3));
         editWeb("{replicas: 5}");
@@ -323,6 +325,7 @@ class RoutineChangesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @TakesTurns
     void aRepairExcusesOnlyThePodsThatNeedItsNode(boolean chart) throws IOException {
         fleet.crash(fleet.host("w1"));
         fleet.advance(Duration.ofMinutes(6));

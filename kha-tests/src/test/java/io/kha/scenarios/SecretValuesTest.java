@@ -18,6 +18,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.History;
 import io.kha.testing.Fault;
@@ -264,6 +265,7 @@ class SecretValuesTest extends WithSnapshots {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @TakesTurns
     void passwordsThatLookLikeTagsOrQuantitiesAreShownNowhere(boolean inline) throws IOException {
         build("units");
         var shown = new ArrayList<Object>();
@@ -306,6 +308,7 @@ class SecretValuesTest extends WithSnapshots {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @TakesTurns
     void noValueIsShownWhateverItsKey_andASavedPlanIsBoundToThem(boolean inline) throws IOException {
         build("units");
         var shown = new ArrayList<Object>();

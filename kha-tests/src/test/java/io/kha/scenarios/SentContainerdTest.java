@@ -14,6 +14,7 @@ import io.kha.HttpProxy;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -77,6 +78,7 @@ class SentContainerdTest extends WithSnapshots {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void fromTheBringUpThroughAnUpgradeToTheReset() {
         startOnThreeKindsOfHosts();
         cluster = sixLines("1.37.1", 2)

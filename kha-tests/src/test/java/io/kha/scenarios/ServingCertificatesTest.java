@@ -21,6 +21,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Rotation;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.LeafCheck;
@@ -108,6 +109,7 @@ class ServingCertificatesTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void kubeletsAreReachedAtEveryStopWhileTheSettingComesAndGoes() {
         var plain = given(Layout.EXTERNAL.cluster(folder));
         var cluster = signed(plain, true);

@@ -32,6 +32,7 @@ import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.ServiceProxy;
 import io.kha.SnapshotTimer;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.io.InputStream;
@@ -144,6 +145,7 @@ class SupportPageTest {
 
     @Tag("slow")
     @Test
+    @TakesTurns
     void whatIsCalledRefusedIsRefused() throws IOException {
         var checks = new ArrayList<Executable>();
         for (var row : rows()) {

@@ -30,6 +30,7 @@ import io.kha.Secret;
 import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.Sample;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -177,6 +178,7 @@ class UndoRestoreTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "units", "containers", "binaries", "stacked"})
+    @TakesTurns
     void aRestoreIsGivenUpBeforeTheSwapAndUndoneAfterIt(String kind) throws IOException {
         layout(kind);
         var backup = backedUp();
@@ -245,6 +247,7 @@ class UndoRestoreTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"units", "stacked"})
+    @TakesTurns
     void nothingIsLostWhereverTheRestoreOrItsUndoingIsCutOff(String kind) throws IOException {
         layout(kind);
         var backup = backedUp();
@@ -291,6 +294,7 @@ class UndoRestoreTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "containers"})
+    @TakesTurns
     void aMemberWithoutTheFormerDataJoinsAnewButMostMustHaveIt(String kind) throws IOException {
         layout(kind);
         var backup = backedUp();
@@ -384,6 +388,7 @@ class UndoRestoreTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "units", "binaries", "stacked"})
+    @TakesTurns
     void aRestoreThatHasServedIsFinishedAndNeverBegunAgain(String kind) throws IOException {
         layout(kind);
         var backup = backedUp();

@@ -13,6 +13,7 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -161,6 +162,7 @@ class UnfitWorkerTest {
     @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"EXTERNAL", "BINARIES"})
+    @TakesTurns
     void afterTwoMissedUpgradesAndAYearItCatchesUp(Layout layout) {
         build(layout);
         fleet.crash(worker);
@@ -179,6 +181,7 @@ class UnfitWorkerTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"DOCKER, 0", "EXTERNAL, -8", "BINARIES, -8"}) // before 1.29, two missed upgrades are too many
+    @TakesTurns
     void beyondTheSkewAndAfterAYearItJoinsAnew(Layout layout, int from) {
         build(layout.upgraded(layout.cluster(folder), folder, from));
         fleet.crash(worker);

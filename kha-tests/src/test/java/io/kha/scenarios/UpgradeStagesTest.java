@@ -23,6 +23,7 @@ import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
@@ -124,6 +125,7 @@ class UpgradeStagesTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external", "stacked", "binaries"})
+    @TakesTurns
     void aHeldPoolIsDrainedOnlyWhenItIsReleased(String layout) {
         build(layout, "1.32.3");
         var held = holding("1.34.3").with(c -> c.maintenance(m -> m.upgradeThrough(List.of("1.33.4"))));
@@ -141,6 +143,7 @@ class UpgradeStagesTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"external", "binaries"})
+    @TakesTurns
     void workersAreDrainedOnlyWhereTheSkewEnds(String layout) {
         build(layout, "1.26.3");
         var target = at("1.31.2");
@@ -157,6 +160,7 @@ class UpgradeStagesTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"external", "binaries"})
+    @TakesTurns
     void aHeldWorkerKeepsItsRuntime_andGetsAllOtherWork(String layout, @TempDir Path folder) {
         build(layout, "1.29.3");
         var held = holding("1.30.2");
@@ -193,6 +197,7 @@ class UpgradeStagesTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"init", "external", "binaries"})
+    @TakesTurns
     void anInterruptedStageIsFinishedFirst(String layout) {
         build(layout, "1.32.3");
         var target = at("1.34.3");
@@ -224,6 +229,7 @@ class UpgradeStagesTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"init", "external", "stacked", "binaries", "packages"})
+    @TakesTurns
     void aClusterGoesBackByAPatchRelease(String layout) {
         build(layout, "1.32.3");
         says(kha.plan(at("1.31.9")).errors(), "the only way to downgrade");

@@ -21,6 +21,7 @@ import io.kha.Manifests;
 import io.kha.Programs;
 import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Read;
@@ -68,6 +69,7 @@ class WrongTypesTest {
     }
 
     @Test
+    @TakesTurns
     void aManifestIsAppliedOrRefused() throws IOException {
         sample(manifest(), WrongTypesTest::withManifest);
         var variants = variants(manifest());

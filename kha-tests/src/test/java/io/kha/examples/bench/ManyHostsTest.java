@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Definition;
 import io.kha.Kha;
+import io.kha.fixtures.TakesTurns;
 import io.kha.step.Recipe;
 import io.kha.testing.SimulatedFleet;
 import java.lang.management.ManagementFactory;
@@ -37,6 +38,7 @@ class ManyHostsTest {
     /** The masters cost the same at each size, so the second and the third size are compared by what they add. */
     @ParameterizedTest
     @ValueSource(strings = {"flannel", "bridge"})
+    @TakesTurns
     void a_further_worker_costs_a_plan_the_same_among_many(String network) {
         planned(network, 1); // what is made once
         var few = planned(network, 15);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.util.Lists;
 import io.kha.scenarios.mistakes.MistakeWalk.End;
 import java.io.IOException;
@@ -52,6 +53,7 @@ class MistakeWalkTest {
     /** With {@code -Dkha.unaimed=true} the walks are the usual ones. Those that begin near the protection come first. */
     @ParameterizedTest
     @EnumSource
+    @TakesTurns
     void aProtectionThatIsTakenOutIsFound(Gap gap) {
         boolean unaimed = Boolean.getBoolean("kha.unaimed");
         var finding = Pattern.compile("! .*" + gap.finding).asPredicate();
@@ -68,6 +70,7 @@ class MistakeWalkTest {
     }
 
     @Test
+    @TakesTurns
     void nothingIsLostThatThePlanHasNotNamed() {
         long count = Long.getLong("kha.mistakes", 12);
         long first = Long.getLong("kha.mistake.first", Sample.firstSeed(count, 1000));

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.scenarios.BringUp;
 import io.kha.scenarios.Effects;
@@ -125,11 +126,13 @@ class ApiCrashTest {
     }
 
     @Test
+    @TakesTurns
     void theControllerDiesBeforeAndAfterEveryEffectOfABringUp() {
         dies(BRING_UP);
     }
 
     @Test
+    @TakesTurns
     void theControllerDiesBeforeAndAfterEveryActThatMends() {
         dies(MENDING);
     }
@@ -152,6 +155,7 @@ class ApiCrashTest {
     }
 
     @Test
+    @TakesTurns
     void theWayToTheApiBreaksBeforeAndAfterAnyActOnIt() {
         breaks(BRING_UP);
         breaks(MENDING);
@@ -173,6 +177,7 @@ class ApiCrashTest {
     }
 
     @Test
+    @TakesTurns
     void whoIsTakenOverBeforeOrAfterAnyActOnTheApiChangesNothingMore() {
         isTakenOver(BRING_UP);
         isTakenOver(MENDING);
