@@ -62,7 +62,8 @@ final class Usage {
                 if (command != null) {
                     table.addRowValues(
                             command.commandNamesText(", "),
-                            help.colorScheme().text(command.commandSpec().usageMessage().description()[0]));
+                            help.colorScheme()
+                                    .text(command.commandSpec().usageMessage().description()[0]));
                 }
             }
             text.append(section(help, job.getKey(), table.toString()));

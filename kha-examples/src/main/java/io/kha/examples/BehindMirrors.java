@@ -31,8 +31,7 @@ final class BehindMirrors {
                         .system(s -> s.repository(docker) // a file such as docker-ce.repo
                                 .update() // once, before a host becomes part of the cluster
                                 .selinuxPermissive()
-                                .firewallOff())
-                );
+                                .firewallOff()));
     }
 
     /** Builds the cluster, and returns the command that hosts join with which kha does not reach. */

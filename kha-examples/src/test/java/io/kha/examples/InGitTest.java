@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 class InGitTest {
     @Test
     void example_givesTheDiffOfItsGuide(@TempDir Path folder) throws IOException {
-        var diff = Files.readString(Path.of("../docs/guides/java/extending.md"))
-                .replaceAll("(?s).*```diff\n|```.*", "");
+        var diff =
+                Files.readString(Path.of("../docs/guides/java/extending.md")).replaceAll("(?s).*```diff\n|```.*", "");
         var file = Files.writeString(folder.resolve("cluster.yaml"), without("+", diff));
         InGit.upgradeAndGrow(file);
         assertEquals(without("-", diff), Files.readString(file));

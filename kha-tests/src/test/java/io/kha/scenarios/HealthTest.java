@@ -134,10 +134,11 @@ class HealthTest {
         kha.close();
         kha = AlteredAnswers.kha(
                 fleet,
-                (host, read, answer) ->
-                        read instanceof Read.Command it && it.argv().stream().anyMatch(probes::contains) && hosts.test(host)
-                                ? given
-                                : answer);
+                (host, read, answer) -> read instanceof Read.Command it
+                                && it.argv().stream().anyMatch(probes::contains)
+                                && hosts.test(host)
+                        ? given
+                        : answer);
     }
 
     @Test

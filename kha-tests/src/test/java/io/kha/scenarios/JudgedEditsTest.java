@@ -249,7 +249,8 @@ class JudgedEditsTest {
             operator.kha.backup(external, backup);
             host.write(EtcdUnit.PATH + ".d/a.conf", "[Service]\n# Environment=ETCD_FORCE_NEW_CLUSTER=true\n");
             host.write(EtcdUnit.PATH + ".d/b.conf", "[Service]\nEnvironment=ETCD_FORCE_NEW_CLUSTER=true\n");
-            var errors = operator.findings().stream().filter(Diagnostic::isError).toList();
+            var errors =
+                    operator.findings().stream().filter(Diagnostic::isError).toList();
             var error = EtcdUnit.PATH + ".d/b.conf has the variable ETCD_FORCE_NEW_CLUSTER";
             says(errors, error);
             assertEquals(1, errors.size(), errors::toString);
@@ -270,7 +271,10 @@ class JudgedEditsTest {
             says(kha.plan(THREE.with(c -> c.kubernetes("1.35.2"))).errors(), error);
             var updated = THREE.with(c -> c.maintenance(m -> m.hostUpdate("now")));
             says(kha.plan(updated).errors(), error);
-            says(kha.planRotation(THREE, Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA).errors(), error);
+            says(
+                    kha.planRotation(THREE, Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA)
+                            .errors(),
+                    error);
 
             var harmless = kha.planRotation(THREE, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA);
             says(harmless.diagnostics(), error);

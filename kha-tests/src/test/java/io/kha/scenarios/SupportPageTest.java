@@ -80,8 +80,7 @@ class SupportPageTest {
 
     private static List<Row> rows() throws IOException {
         var rows = new ArrayList<Row>();
-        for (var block :
-                Files.readString(ROOT.resolve("kha-tests/tested.md")).split("\n\n", -1)) {
+        for (var block : Files.readString(ROOT.resolve("kha-tests/tested.md")).split("\n\n", -1)) {
             var lines = block.lines()
                     .map(line -> List.of(line.replaceAll("\\(.*?\\)|\\*\\*", "").split(" *\\| *", -1)))
                     .toList();

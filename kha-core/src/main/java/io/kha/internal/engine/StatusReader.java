@@ -69,7 +69,8 @@ final class StatusReader {
         var wanted = new LinkedHashMap<Host, List<Read<?>>>();
         for (var each : placed) {
             for (var host : fleet.answering(each.hosts())) {
-                wanted.merge(host, orNone(() -> each.part().doubted(fleet.seen(host), fleet), List.of()), Lists::concat);
+                wanted.merge(
+                        host, orNone(() -> each.part().doubted(fleet.seen(host), fleet), List.of()), Lists::concat);
             }
         }
         wanted.values().removeIf(List::isEmpty);

@@ -7,7 +7,6 @@ import io.kha.Cni;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.util.TextDigest;
-import io.kha.internal.util.YamlTrees;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;

@@ -7,7 +7,6 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.SafeDefault;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
-import io.kha.internal.util.YamlTrees;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -92,8 +91,8 @@ public final class KubeRouter {
 
     /** The DaemonSet in the form that deletes the controller's rules from the nodes. */
     public static String cleanup(String image) {
-        var daemonSet = (ObjectNode)
-                Templates.objects("kube-router-cleanup.yaml").getFirst();
+        var daemonSet =
+                (ObjectNode) Templates.objects("kube-router-cleanup.yaml").getFirst();
         daemonSet.withObject("/spec/template/spec/initContainers/0").put("image", image);
         daemonSet.withObject("/spec/template/spec/containers/0").put("image", image);
         return Yaml.write(Yaml.tree(daemonSet));

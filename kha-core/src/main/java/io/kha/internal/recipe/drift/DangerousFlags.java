@@ -92,9 +92,11 @@ final class DangerousFlags implements Comparison {
             boolean asks = restores || plan.steps().stream().anyMatch(risky);
             for (var it : asks ? Known.asked(drift).orElse(List.of()) : Known.orElse(drift, List.<Drift>of())) {
                 var withFlag = plan.steps().stream()
-                        .takeWhile(step -> !own.test(step) || !replaces(it.path(), plan.ops().apply(step)))
+                        .takeWhile(step -> !own.test(step)
+                                || !replaces(it.path(), plan.ops().apply(step)))
                         .toList();
-                boolean stays = !withFlag.isEmpty() && withFlag.size() == plan.steps().size();
+                boolean stays =
+                        !withFlag.isEmpty() && withFlag.size() == plan.steps().size();
                 if (restores ? stays : withFlag.stream().anyMatch(risky)) {
                     all.add(Reported.error(fleet, host.name(), it.sentence(), it.remedy()));
                 } else if (stays) {
@@ -108,7 +110,8 @@ final class DangerousFlags implements Comparison {
     private static boolean adds(PlannedStep step, Fleet fleet) {
         return StepId.ETCD_JOINED.is(step)
                 || (StepId.KUBEADM_JOIN_STACKED.is(step)
-                        && !Known.orElse(() -> Roles.isMaster(fleet.seen(fleet.cluster().host(step.host()))), false));
+                        && !Known.orElse(
+                                () -> Roles.isMaster(fleet.seen(fleet.cluster().host(step.host()))), false));
     }
 
     /** Docker's containers restart with it, and containerd's do not. A stopped kubelet has yet to see an edit of the manifest. */

@@ -67,7 +67,11 @@ record HarmfulFlags(Seen seen, Fleet fleet) {
         var port = String.valueOf(cluster.kubeadm().bindPort());
         var manager = KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.CONTROLLER_MANAGER);
         return Stream.of(
-                        derived("kube-apiserver", "--secure-port", it -> Optional.ofNullable(it.get("secure-port")), port),
+                        derived(
+                                "kube-apiserver",
+                                "--secure-port",
+                                it -> Optional.ofNullable(it.get("secure-port")),
+                                port),
                         dataDir(),
                         peerPort(),
                         derived(

@@ -324,8 +324,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
             var has = pod.value(name.substring(2)).orElseThrow();
             var value = portable ? OwnUrls.portable(name.substring(2), has, seen.host()) : has;
             var flag = Edit.below(FlagValues.written(value), name.substring(2));
-            var keys = key.map(it -> new String[] {"kubeadm", "extraArgs", it})
-                    .orElse(new String[] {"etcd", "extraArgs"});
+            var keys =
+                    key.map(it -> new String[] {"kubeadm", "extraArgs", it}).orElse(new String[] {"etcd", "extraArgs"});
             return Optional.of(Edit.Kept.masking(flag, it -> Edit.below(it, keys)))
                     .filter(_ -> (key.isPresent() || values.size() == 1) && !hasOtherAddress(name));
         }

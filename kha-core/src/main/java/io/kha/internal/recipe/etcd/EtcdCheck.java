@@ -170,7 +170,8 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
                 leaders.add(status.leader());
             }
         }
-        boolean uncounted = !unread.isEmpty() && (2 * unread.size() > members.size() || UnknownMembers.hasQuorum(fleet));
+        boolean uncounted =
+                !unread.isEmpty() && (2 * unread.size() > members.size() || UnknownMembers.hasQuorum(fleet));
         if (healthy > 0 || otherData || uncounted) { // otherwise the lost quorum tells of them
             findings.addAll(0, dataless);
             unhealthy.keySet().removeAll(unread.keySet());

@@ -94,7 +94,8 @@ public final class EtcdHealth {
 
     /** Whether etcdctl has given up after its five seconds, and knows no cause. The member hangs, has no quorum, or is only slow. */
     public static boolean isLate(CommandAnswer health) {
-        return DEADLINE.matcher(health.err()).find() && !REJECTED.matcher(health.err()).find();
+        return DEADLINE.matcher(health.err()).find()
+                && !REJECTED.matcher(health.err()).find();
     }
 
     /** Whether etcd reports members with different data. */

@@ -33,7 +33,8 @@ public final class ExistingEtcdPart implements HealthPart {
 
     @Override
     public void add(Seen seen, Fleet fleet, StatusValues status) {
-        if (CommandOutput.whyUnanswered(seen.get(EtcdAnswers.read(fleet.cluster()))).isEmpty()) {
+        if (CommandOutput.whyUnanswered(seen.get(EtcdAnswers.read(fleet.cluster())))
+                .isEmpty()) {
             var answers = EtcdAnswers.of(seen, fleet.cluster());
             answers.data().keySet().forEach(url -> status.instance(Leader.ETCD, url, true));
             answers.silent().keySet().forEach(url -> status.instance(Leader.ETCD, url, false));

@@ -23,7 +23,8 @@ public final class ExistingEtcdReached extends NamedCheck implements NeedsContro
         var findings = new LinkedHashSet<Diagnostic>();
         for (var master : fleet.answering(List.copyOf(hosts(cluster)))) {
             var answer = CommandOutput.inTime(fleet.seen(master), EtcdAnswers.read(cluster));
-            var answers = EtcdAnswers.of(answer, cluster.etcd().existing().orElseThrow().endpoints());
+            var answers = EtcdAnswers.of(
+                    answer, cluster.etcd().existing().orElseThrow().endpoints());
             if (!answers.silent().isEmpty()) {
                 findings.add(error(
                         master.name(), "these etcd members do not answer: " + answers.failures(), EtcdDataOurs.REACH));

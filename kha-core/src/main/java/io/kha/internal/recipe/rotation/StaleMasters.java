@@ -43,8 +43,8 @@ public final class StaleMasters {
                 .flatMap(key -> trustingDropped(key, masters))
                 .toList();
         return masters.stream()
-                .filter(master -> outdated.contains(master.host())
-                        || ended.stream().anyMatch(other -> isBehind(master, other)))
+                .filter(master ->
+                        outdated.contains(master.host()) || ended.stream().anyMatch(other -> isBehind(master, other)))
                 .map(master -> master.host().name())
                 .toList();
     }

@@ -26,9 +26,13 @@ public final class Apiservers {
         var cluster = fleet.cluster();
         var path = Release.of(cluster).readiness();
         return cluster.masters().stream()
-                .anyMatch(it -> Known.orElse(() -> fleet.seen(it).get(readiness(it, cluster)).ok(), false)
+                .anyMatch(it -> Known.orElse(
+                                () -> fleet.seen(it).get(readiness(it, cluster)).ok(), false)
                         || Known.orElse(
-                                () -> fleet.seen(Fleet.API).api(Names.apiserver(it, cluster) + path).found(), false));
+                                () -> fleet.seen(Fleet.API)
+                                        .api(Names.apiserver(it, cluster) + path)
+                                        .found(),
+                                false));
     }
 
     public static Read.File manifest(String program) {

@@ -32,7 +32,8 @@ public record MemberFlag(String source, String name, String value) {
     private static final Read.Container IN_DOCKER = new Read.Container(EtcdFolder.CONTAINER);
     private static final Read.Command UNIT = Read.command("systemctl", "cat", EtcdUnit.NAME);
     /** A drop-in's path and text, as {@code systemctl cat} prints them. */
-    private static final Pattern DROP_IN = Pattern.compile("(?ms)^# (/\\S+\\.d/\\S+\\.conf)$(.*?)(?=^# /\\S+\\.d/\\S+\\.conf$|\\z)");
+    private static final Pattern DROP_IN =
+            Pattern.compile("(?ms)^# (/\\S+\\.d/\\S+\\.conf)$(.*?)(?=^# /\\S+\\.d/\\S+\\.conf$|\\z)");
 
     private static final String VARIABLE = "ETCD_";
     // etcd also takes a flag with one dash, and systemd takes blanks around the equals sign.
@@ -80,11 +81,10 @@ public record MemberFlag(String source, String name, String value) {
 
     private static Stream<MemberFlag> ofPod(StaticPod pod) {
         return Stream.concat(
-                        pod.flags().entrySet().stream()
-                                .map(it -> new MemberFlag(MANIFEST, "--" + it.getKey(), it.getValue())),
-                        Lists.stream(pod.container().path("env"))
-                                .map(it -> new MemberFlag(MANIFEST, asText(it.path("name")), asText(it.path("value"))))
-                                .filter(MemberFlag::isVariable));
+                pod.flags().entrySet().stream().map(it -> new MemberFlag(MANIFEST, "--" + it.getKey(), it.getValue())),
+                Lists.stream(pod.container().path("env"))
+                        .map(it -> new MemberFlag(MANIFEST, asText(it.path("name")), asText(it.path("value"))))
+                        .filter(MemberFlag::isVariable));
     }
 
     private static Stream<MemberFlag> in(String source, String text) {
