@@ -49,7 +49,7 @@ public record MemberFlag(String source, String name, String value) {
         if (cluster.runtime().engine() == Engine.DOCKER) {
             reads.add(IN_DOCKER);
         }
-        return reads;
+        return List.copyOf(reads);
     }
 
     private static List<String> files(Cluster cluster) {
