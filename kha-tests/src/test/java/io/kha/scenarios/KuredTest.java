@@ -167,6 +167,19 @@ class KuredTest {
     }
 
     @Test
+    void aRenewalOnOneOfTwoMastersDoesNotWaitForALockThatItCannotWrite() {
+        install("kured", "");
+        var two = CLUSTER.with(c -> c.masters(CLUSTER.host("m1"), CLUSTER.host("m2")).leaving(List.of(CLUSTER.host("m3"))));
+        fleet.host("m1").write(KubeadmRenewed.UNFINISHED.read().path(), "");
+        fleet.crash(fleet.host("m2"));
+        try (var kha = Built.kha(fleet)) {
+            var plan = kha.planRenewal(two, Absent.hosts("m2"));
+            assertFalse(plan.isEmpty());
+            kha.apply(plan).orThrow();
+        }
+    }
+
+    @Test
     void aRenewalWithNothingToDoReleasesALeftLock_butNotWhileAMasterIsDown() {
         install("kured", "");
         lock("{\"nodeID\": \"kha\"}");

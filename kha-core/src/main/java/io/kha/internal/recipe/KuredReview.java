@@ -33,7 +33,7 @@ final class KuredReview {
     static List<Diagnostic> warnings(Draft plan) {
         var fleet = plan.fleet().advisory();
         boolean interrupts = interrupts(plan);
-        if (!interrupts && !mayRelease(plan)) {
+        if ((!interrupts && !mayRelease(plan)) || renewsWithoutMajority(plan)) {
             return List.of();
         }
         var sets =
@@ -80,6 +80,13 @@ final class KuredReview {
         return followsFailure != RenewalRecipe.is(plan.recipe())
                 && plan.fleet().advisory().answers(Fleet.API)
                 && !stopsAll(plan);
+    }
+
+    /** A renewal goes on with one of two masters, but kha writes to the API only with the locks of most. It would wait in vain. */
+    private static boolean renewsWithoutMajority(Draft plan) {
+        var masters = plan.fleet().cluster().masters();
+        return RenewalRecipe.is(plan.recipe())
+                && 2 * plan.fleet().answering(masters).size() <= masters.size();
     }
 
     private static boolean stopsAll(Draft plan) {
