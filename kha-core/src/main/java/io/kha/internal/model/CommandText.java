@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /** Commands as plans and progress show them. */
 public final class CommandText {
-    private static final Pattern TITLE = Pattern.compile("# plan: (?<![^\\n]# plan: )(.*)"); // faster than (?m)^;
+    private static final Pattern TITLE = Pattern.compile("# plan: (?<![^\\n]# plan: )(.*)"); // faster than (?m)^
     private static final Pattern ARGUMENT = Pattern.compile("\\$([1-9])(\\.\\.)?");
 
     private CommandText() {}
