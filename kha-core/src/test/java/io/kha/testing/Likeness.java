@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.ContainerState;
 import io.kha.transport.FileState;
 import io.kha.transport.ImageList;
 import io.kha.transport.Op;
@@ -111,6 +112,11 @@ final class Likeness {
             var names = new TreeSet<>(is.names());
             names.removeIf(name -> name.startsWith("sha256:"));
             return new ImageList(is.answers(), names).equals(simulated) ? "" : both(recorded, simulated);
+        } else if (recorded instanceof ContainerState is && is.command().isEmpty()) { // recorded before kha read it
+            var would = (ContainerState) simulated;
+            return is.equals(new ContainerState(would.exists(), would.running(), would.labels(), List.of(), List.of()))
+                    ? ""
+                    : both(is, would);
         } else if (read instanceof Read.Run) {
             return run((RunState) recorded, (RunState) simulated);
         }

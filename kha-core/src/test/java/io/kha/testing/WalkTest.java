@@ -42,6 +42,11 @@ class WalkTest {
     }
 
     @Test
+    void theSameWhereAStaleResetMeetsAMasterWhoseOwnResetWasKilled() {
+        assertEquals("", walk(34, ""));
+    }
+
+    @Test
     void theSameWithTwoFamiliesOfAddresses() {
         assertEquals("", walk(TwoFamilies.FIRST_SEED, ""));
     }

@@ -97,6 +97,13 @@ public final class Ownership {
         return hasName(host, fleet) && (fleet.seen(host).get(TOKEN_KEY).exists() || Roles.isMaster(fleet.seen(host)));
     }
 
+    /** Whether a host that the definition makes only a worker is a master or an etcd member. */
+    public boolean isMoreThanItsRole(Host host) {
+        return cluster.workers().contains(host)
+                && !cluster.etcdMembers().contains(host)
+                && (isMaster(host) || fleet.seen(host).file(Notes.ETCD_FORMED).exists());
+    }
+
     /** The definition's masters that are masters of a cluster of its name; those with an id first. */
     public List<Host> masters() {
         return cluster.masters().stream()

@@ -95,9 +95,10 @@ public record HostReset(StepId stepId, String title)
         var ownership = new Ownership(fleet);
         boolean all = stepId == StepId.DESTROY_CLUSTER;
         // What is left of a half-wiped cluster looks like another cluster, so a host that was once judged to be ours
-        // stays so.
+        // stays so. But the marker may be that of another cluster's reset.
         boolean judged = all
-                && (fleet.advisory().seen(seen.host()).file(Notes.RESET_BEGUN).exists()
+                && ((fleet.advisory().seen(seen.host()).file(Notes.RESET_BEGUN).exists()
+                                && !ownership.isMoreThanItsRole(seen.host()))
                         || fleet.cachedForRun(HostReset.class, () -> toWipe(fleet))
                                 .contains(seen.host()));
         var unclear = ownership.mixedMasters().or(() -> judged ? Optional.empty() : ownership.reusedMasters(all));
