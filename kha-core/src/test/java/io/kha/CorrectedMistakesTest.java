@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.TakesTurns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,6 +174,7 @@ class CorrectedMistakesTest {
     }
 
     @Test
+    @TakesTurns
     void severalMistakesAreCorrectedOneByOne() {
         var mistakes = new ArrayList<>(List.of(
                 "mastersRunPods: true|mastersRunPods: yes",

@@ -4,6 +4,7 @@ import static io.kha.fixtures.Plans.confirmed;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.pki.CertificateAuthority;
@@ -121,6 +122,7 @@ class CrlfCheckoutTest {
     }
 
     @Test
+    @TakesTurns
     void aClusterThatHasFilesWithCrlfKeepsItsCaAndGetsItsOriginalBack() throws IOException {
         var without = checkout(BASE, "\r\n");
         var definition = BASE.replace("10.0.0.1", "10.0.0.1, 10.0.0.2, 10.0.0.3");

@@ -3,6 +3,7 @@ package io.kha;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.userfiles.ArmouredKey;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.userfiles.GivenManifest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FileLimitsTest {
     @Test
+    @TakesTurns
     void eachReaderEndsSoonInASmallHeap(@TempDir Path folder) throws Exception {
         var output = folder.resolve("output");
         var process = new ProcessBuilder(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Kubeadm.Component;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.testing.SimulatedFleet;
@@ -36,6 +37,7 @@ class ServingDefinitionTest {
     }
 
     @Test
+    @TakesTurns
     void aMetricsServerThatCannotTrustTheKubeletsIsWarnedOf() {
         var chart = Chart.of("metrics", "https://charts.example.org", "metrics-server", "3.13.1");
         var pod =

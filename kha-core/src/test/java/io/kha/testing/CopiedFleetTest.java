@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.kha.fixtures.Fleets;
+import io.kha.fixtures.TakesTurns;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ class CopiedFleetTest {
     }
 
     @Test
+    @TakesTurns
     void aCopyGoesTheSameWay_andLeavesLaterCopiesAlone() {
         var original = built();
         var before = State.of(original);

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Diagnostic;
 import io.kha.Outcome;
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.faults.Observer;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
@@ -150,6 +151,7 @@ class CrashTest {
     }
 
     @Test
+    @TakesTurns
     void theControllerDiesBeforeAndAfterEveryOperation() {
         var lab = new Lab();
         var all = new Killer(lab.fleet, 0, 0);
@@ -174,6 +176,7 @@ class CrashTest {
 
     @ParameterizedTest
     @EnumSource(names = {"UPGRADE", "MASTER_REPLACED", "POOLS", "REPLACED_UNDER_PROXIES"})
+    @TakesTurns
     void theControllerDiesAfterEveryOperationOnARunningCluster(Trial.Kind kind) {
         var whole = Trial.prepared(kind);
         var counted = new Killer(whole.fleet, 0, 0);
@@ -240,6 +243,7 @@ class CrashTest {
 
     /** Each operation on the first host that it is done on. */
     @Test
+    @TakesTurns
     void theHostLosesPowerAfterAnyOperation() {
         var operations = operations();
         var different = new HashSet<String>();
@@ -265,6 +269,7 @@ class CrashTest {
      * operation, after one, and while the host runs on. The run itself goes on.
      */
     @Test
+    @TakesTurns
     void theConnectionBreaksAtAnyOperation() {
         var operations = operations();
         var trials = new ArrayList<Try>();

@@ -13,6 +13,7 @@ import io.kha.Etcd;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.PlannedStep;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.transport.Op;
 import java.io.IOException;
@@ -170,6 +171,7 @@ class EtcdUpgradeTest {
     }
 
     @Test
+    @TakesTurns
     void newFlagsInAnInterruptedUpgradeKeepTheRaftSnapshot() {
         build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()).masters("10.0.0.1", "10.0.0.2", "10.0.0.3"));
         define(c -> c.kubernetes("1.34.3"));

@@ -19,6 +19,7 @@ import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Wording;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdCluster;
 import io.kha.internal.simulation.etcd.EtcdClusters;
@@ -120,6 +121,7 @@ class FullDatabaseTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"unit", "container", "stacked", "apart", "single", "binaries"})
+    @TakesTurns
     void verifyNamesThePlanThatMendsIt(String kind) {
         build(kind);
         assertEquals(lab.cluster.hosts().size(), lab.plan().executions());
@@ -239,6 +241,7 @@ class FullDatabaseTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"unit", "stacked"})
+    @TakesTurns
     void aPowerCutAtAnyScriptLeavesTheRestToTheNextApply(String kind) {
         build(kind);
         for (int at = 0; ; at++) {

@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.fixtures.TakesTurns;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NodeProxyFaultsTest {
     @Test
+    @TakesTurns
     void whateverGoesWrongOneApplyInPeaceMendsIt() {
         for (long seed = -1; seed >= -6; seed--) {
             assertEquals("", new Trial(seed).run(Trial.undisturbed(Trial.Kind.of(seed))));
@@ -18,6 +20,7 @@ class NodeProxyFaultsTest {
     }
 
     @Test
+    @TakesTurns
     void nothingIsLostUnsaid(@TempDir Path folder) {
         assertEquals("", new Walk(-1, folder, "").run(16));
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.faults.Flaws;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
@@ -141,6 +142,7 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
+    @TakesTurns
     void isFound(Bug bug) {
         var wanted = Trial.undisturbed(bug.kind);
         long first = Long.getLong("kha.bug.first", FIRST.getOrDefault(bug, 0L));

@@ -18,6 +18,7 @@ import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.transport.Op;
@@ -84,6 +85,7 @@ class ProxyTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"1.36.2", "1.20.2"})
+    @TakesTurns
     void passwordsComeChangeAndGo(String version) {
         var small = cluster(version);
         var grown = small.with(

@@ -14,6 +14,7 @@ import io.kha.Programs;
 import io.kha.fixtures.Fleets;
 import io.kha.fixtures.Sample;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.faults.Observer;
 import io.kha.step.Recipe;
@@ -325,6 +326,7 @@ class QuorumGateTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(ints = {3, 1, 4, 5, 7})
+    @TakesTurns
     void nothingCostsTheQuorum(int n) throws Exception {
         var all = orders(n);
         assertTrue(n > 5 || all.size() == 1 << 2 * n);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.faults.Flaws;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,6 +52,7 @@ class RacesTest {
     }
 
     @Test
+    @TakesTurns
     void whoWasTakenOverChangesNothingAnyMore(TestInfo test) throws Exception {
         var calm = Calm.all();
         var failed = Collections.synchronizedList(new ArrayList<String>());
@@ -70,6 +72,7 @@ class RacesTest {
     }
 
     @Test
+    @TakesTurns
     void hostsThatDoNotCompareTheEpochAreFound(TestInfo test) {
         isFound(test, new Flaws(false, true, true), 16);
     }

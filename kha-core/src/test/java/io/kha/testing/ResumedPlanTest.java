@@ -10,6 +10,7 @@ import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.fixtures.TakesTurns;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
 import java.util.Map;
@@ -28,6 +29,7 @@ class ResumedPlanTest {
     @EnumSource(
             value = Trial.Kind.class,
             names = {"BRING_UP", "WORKER_ADDED", "ETCD_ARGUMENT", "ROUTER_ID", "BY_HAND"})
+    @TakesTurns
     void theRestIsDone(Trial.Kind kind) {
         var whole = Trial.prepared(kind);
         whole.apply().orThrow();

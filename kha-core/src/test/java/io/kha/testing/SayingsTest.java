@@ -10,6 +10,7 @@ import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Programs;
+import io.kha.fixtures.TakesTurns;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
 import io.kha.transport.Reply;
@@ -38,6 +39,7 @@ class SayingsTest {
     Path folder;
 
     @Test
+    @TakesTurns
     void whatTheSimulatedProgramsSayIsRecorded() throws Exception {
         var real = new TreeSet<String>();
         for (var version : Recorded.VERSIONS) {

@@ -3,6 +3,7 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -51,6 +52,7 @@ class SeedsTest {
     }
 
     @Test
+    @TakesTurns
     void theSameWithPools() {
         for (long seed = Trial.FIRST_WITH_POOLS; seed < Trial.FIRST_WITH_POOLS + 3; seed++) {
             assertEquals("", new Trial(seed).run(Trial.undisturbed(Trial.Kind.POOLS)));
@@ -65,6 +67,7 @@ class SeedsTest {
     }
 
     @Test
+    @TakesTurns
     void oneSeedOneTrace() {
         var wanted = undisturbed();
         for (long seed : List.of(0L, 1L, 2L, 5L, 8L, 33L)) {

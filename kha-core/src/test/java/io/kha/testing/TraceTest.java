@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.TakesTurns;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -103,6 +104,7 @@ class TraceTest {
     }
 
     @Test
+    @TakesTurns
     void aSeedGoesTheSameWayInAnotherJavaMachine() throws IOException, InterruptedException, URISyntaxException {
         var here = traces();
         assertEquals(SEEDS.size(), here.stream().filter("= "::equals).count(), "those that find nothing");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.fixtures.Sample;
+import io.kha.fixtures.TakesTurns;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,31 +43,37 @@ class WalkTest {
     }
 
     @Test
+    @TakesTurns
     void theSameWhereAStaleResetMeetsAMasterWhoseOwnResetWasKilled() {
         assertEquals("", walk(34, ""));
     }
 
     @Test
+    @TakesTurns
     void theSameWithTwoFamiliesOfAddresses() {
         assertEquals("", walk(TwoFamilies.FIRST_SEED, ""));
     }
 
     @Test
+    @TakesTurns
     void theSameWithAMasterThatLeavesWhileItsDiskIsMissing() {
         assertEquals("", walk(156, ""));
     }
 
     @Test
+    @TakesTurns
     void theSameWithAnUpgradeAfterAnInterruptedJoin() {
         assertEquals("", walk(101, ""));
     }
 
     @Test
+    @TakesTurns
     void theSameWithAWorkerThatAnInterruptedRestoreLeftOut() {
         assertEquals("", walk(36, ""));
     }
 
     @Test
+    @TakesTurns
     void theSameInACloud() {
         assertEquals("", walk(InACloud.FIRST_SEED, ""));
     }
@@ -78,6 +85,7 @@ class WalkTest {
         "host/identity, 8, objects are lost",
         "cluster/founding, 0, a cluster is founded"
     })
+    @TakesTurns
     void aGuardThatIsTakenOutIsFound(String step, long first, String words) {
         long seed = Seeds.finding(
                 "the lack of " + step,

@@ -1,42 +1,23 @@
 package io.kha.tiers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import io.kha.fixtures.TakesTurns;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.UniqueId;
 
 class TakesTurnsTest {
-    private static final UniqueId CLASS = UniqueId.forEngine("junit-jupiter").append("class", "LongTest");
-
     @Test
-    void aTestHasOneTurn_andRunsIfThereIsOnlyOne() {
-        for (int i = 0; i < 100; i++) {
-            var test = CLASS.append("method", "test" + i + "()");
-            assertEquals(1, turns(test, 4).size());
-            assertEquals(List.of(0), turns(test, 1));
-        }
-    }
-
-    @Test
-    void eachTurnHasOneOfFourCases() {
-        var method = CLASS.append("test-template", "inEachLayout(String)");
-        assertEquals(List.of(0, 1, 2, 3), turns(method, 4));
-        assertEquals(
-                List.of(0, 1, 2, 3),
-                IntStream.rangeClosed(1, 4)
-                        .mapToObj(i -> method.append("test-template-invocation", "#" + i))
-                        .flatMap(it -> turns(it, 4).stream())
-                        .sorted()
-                        .toList());
-    }
-
-    private static List<Integer> turns(UniqueId test, int turns) {
-        return IntStream.range(0, turns)
-                .filter(turn -> TakesTurns.Condition.isDue(test, turn, turns))
-                .boxed()
-                .toList();
+    void aRunHasItsShareOfTheCasesOfAParameterizedTest() {
+        var method = UniqueId.forEngine("junit-jupiter").append("class", "LongTest").append("test-template", "inEachLayout(String)");
+        assertTrue(TakesTurns.Condition.number(method).isEmpty(), "the cases are asked, not the method");
+        long due = IntStream.rangeClosed(1, 3 * Integer.getInteger("kha.turns", 1))
+                .mapToObj(i -> method.append("test-template-invocation", "#" + i))
+                .filter(it -> Sample.hasTurn(TakesTurns.Condition.number(it).orElseThrow()))
+                .count();
+        assertEquals(3, due);
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.kha.fixtures.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -49,12 +51,13 @@ class ScriptsTest {
         return ScriptCase.read(names[0], names[1]);
     }
 
-    /** The quick tests leave out the failure at each call, which takes most of the time. */
+    /** The failure at each call takes most of the time. So the quick tests leave it out, and in CI the cases take turns at it. */
+    @Tag("long")
     @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
     void runs(String path, @TempDir Path folder) throws IOException {
-        if (Boolean.getBoolean("kha.quick")) {
+        if (Boolean.getBoolean("kha.quick") || !Sample.hasTurn(path.hashCode())) {
             Files.createFile(folder.resolve("without-failures"));
         }
         var problem = ScriptRuns.problem(read(path), UnaryOperator.identity(), folder);

@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.HostScript;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +46,7 @@ class SnapshotRunTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @TakesTurns
     void theLastConfirmedWriteComesFromTheLog(boolean powerCut) throws IOException {
         assertEquals(
                 "not known as committed\nunchanged\nfirst\nlast\n",

@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.etcdmember.EtcdLog;
 import java.io.IOException;
@@ -85,6 +86,7 @@ class SurvivorRunTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"small", "large", "empty", "snapshots", "overwritten", "new-file"})
+    @TakesTurns
     void theNewerMemberGivesEveryConfirmedWrite(String ending, @TempDir Path folder) throws IOException {
         List.of("ip", "etcd", "etcdctl").forEach(Tool::of);
         Files.writeString(folder.resolve("etcd-log"), Templates.text("etcd-log"));

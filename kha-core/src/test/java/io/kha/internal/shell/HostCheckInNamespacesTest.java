@@ -12,6 +12,7 @@ import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.fixtures.Needs;
+import io.kha.fixtures.TakesTurns;
 import io.kha.internal.model.NeededTraffic;
 import io.kha.internal.recipe.diagnosis.Link;
 import io.kha.internal.recipe.diagnosis.Probe;
@@ -79,6 +80,7 @@ class HostCheckInNamespacesTest {
     }
 
     @Test
+    @TakesTurns
     void goodHostsPassAndKeepNothing() throws Exception {
         assertEquals(List.of(), check(cluster()));
         assertEquals(List.of(), check(cluster().with(c -> c.network(Cni.manifest("10.244.0.0/16", """

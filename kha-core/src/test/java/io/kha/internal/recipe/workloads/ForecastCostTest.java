@@ -2,6 +2,7 @@ package io.kha.internal.recipe.workloads;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.TakesTurns;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForecastCostTest {
     @ParameterizedTest
     @ValueSource(strings = {"roomy", "full", "half leave"})
+    @TakesTurns
     void tenTimesTheClusterCostsAtMostTwelveTimes(String kind) throws ReflectiveOperationException {
         cost(1000, kind); // compiled code allocates less, which must not favour the large one
         long few = cost(100, kind);
