@@ -64,7 +64,9 @@ public final class TlsServer implements AutoCloseable {
     private final ServerSocket listener;
     private final SSLContext tls;
     private final CertificateAuthority authority;
-    private final Leaf admin;
+
+    /** Dropped at the end, because the JVM can hold an ended thread, and so this server, through a search of the heap. */
+    private Leaf admin;
 
     /** In a busy JVM, new RSA keys can take longer than a test may. */
     private static final SimulatedFleet KEYS = SimulatedFleet.of(Examples.ha());
@@ -206,6 +208,7 @@ public final class TlsServer implements AutoCloseable {
 
     @Override
     public void close() throws IOException, InterruptedException {
+        admin = null;
         listener.close();
         for (var socket : sockets) {
             socket.close();
