@@ -169,7 +169,8 @@ class KuredTest {
     @Test
     void aRenewalOnOneOfTwoMastersDoesNotWaitForALockThatItCannotWrite() {
         install("kured", "");
-        var two = CLUSTER.with(c -> c.masters(CLUSTER.host("m1"), CLUSTER.host("m2")).leaving(List.of(CLUSTER.host("m3"))));
+        var two = CLUSTER.with(
+                c -> c.masters(CLUSTER.host("m1"), CLUSTER.host("m2")).leaving(List.of(CLUSTER.host("m3"))));
         fleet.host("m1").write(KubeadmRenewed.UNFINISHED.read().path(), "");
         fleet.crash(fleet.host("m2"));
         try (var kha = Built.kha(fleet)) {

@@ -12,7 +12,9 @@ import org.junit.platform.engine.UniqueId;
 class TakesTurnsTest {
     @Test
     void aRunHasItsShareOfTheCasesOfAParameterizedTest() {
-        var method = UniqueId.forEngine("junit-jupiter").append("class", "LongTest").append("test-template", "inEachLayout(String)");
+        var method = UniqueId.forEngine("junit-jupiter")
+                .append("class", "LongTest")
+                .append("test-template", "inEachLayout(String)");
         assertTrue(TakesTurns.Condition.number(method).isEmpty(), "the cases are asked, not the method");
         long due = IntStream.rangeClosed(1, 3 * Integer.getInteger("kha.turns", 1))
                 .mapToObj(i -> method.append("test-template-invocation", "#" + i))

@@ -220,7 +220,11 @@ public final class EtcdCheck extends NamedCheck implements ClassifyingCheck, Nee
     }
 
     private Diagnostic unread(String host, String what) {
-        return Retry.first(error(host, what, "verify again; if the error stays, check the host's load, and read the member's log there")).withCode(ErrorCode.UNREADABLE_STATE);
+        return Retry.first(error(
+                        host,
+                        what,
+                        "verify again; if the error stays, check the host's load, and read the member's log there"))
+                .withCode(ErrorCode.UNREADABLE_STATE);
     }
 
     private Diagnostic unhealthy(String host, String cause, Fleet fleet) {
