@@ -135,7 +135,8 @@ class RandomEditsTest {
     /** Those that need only manifests, values and passwords beside them. */
     private List<String> definitionsOfTheManual() throws IOException {
         var blocks = new ArrayList<String>();
-        try (var pages = Stream.concat(Stream.of(Path.of("../README.md")), Files.walk(Path.of("../docs")))) {
+        try (var docs = Files.walk(Path.of("../docs"))) {
+            var pages = Stream.concat(Stream.of(Path.of("../README.md")), docs);
             for (var page :
                     pages.filter(it -> it.toString().endsWith(".md")).sorted().toList()) {
                 BLOCK.matcher(Files.readString(page)).results().forEach(it -> blocks.add(it.group(1)));
