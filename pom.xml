@@ -70,7 +70,7 @@
       <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-core</artifactId><version>${resilience4j.version}</version></dependency>
       <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-retry</artifactId><version>${resilience4j.version}</version></dependency>
       <dependency><groupId>com.hierynomus</groupId><artifactId>sshj</artifactId><version>0.50.0</version></dependency>
-      <dependency><groupId>io.kubernetes</groupId><artifactId>client-java</artifactId><version>27.0.1</version></dependency>
+      <dependency><groupId>io.kubernetes</groupId><artifactId>client-java</artifactId><version>28.0.0</version></dependency>
       <!-- client-java's own dependencies disagree on these. -->
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.22.0</version></dependency>
@@ -82,7 +82,7 @@
       <dependency><groupId>org.freemarker</groupId><artifactId>freemarker</artifactId><version>2.3.35</version></dependency>
       <dependency><groupId>com.github.seancfoley</groupId><artifactId>ipaddress</artifactId><version>5.6.2</version></dependency>
       <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>4.18</version></dependency>
-      <dependency><groupId>org.semver4j</groupId><artifactId>semver4j</artifactId><version>6.0.0</version></dependency>
+      <dependency><groupId>org.semver4j</groupId><artifactId>semver4j</artifactId><version>6.2.0</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.mockito</groupId><artifactId>mockito-bom</artifactId><version>5.25.0</version><type>pom</type><scope>import</scope></dependency>

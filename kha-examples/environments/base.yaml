@@ -1,4 +1,4 @@
-kubernetes: 1.36.8
+kubernetes: 1.37.4
 network: {flannel: 10.244.0.0/16}
 endpoint: nodeProxy
 etcd: {stacked: true}

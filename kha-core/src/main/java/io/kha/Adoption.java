@@ -41,12 +41,11 @@ final class Adoption {
         }
         var better = last.map(revision -> Diagnostic.warning(
                         "history",
-                        "this definition is read from the hosts",
+                        "this definition was read from the hosts instead of the cluster's history",
                         "take the definition from the cluster's history, and provide what it needs")
                 .withDetail(
-                        ", ",
-                        "because the recorded definition of revision " + revision.number() + " needs "
-                                + needs(revision)));
+                        ". ",
+                        "The recorded definition of revision " + revision.number() + " needs " + needs(revision)));
         var warnings = Lists.concat(better.stream().toList(), found.warnings());
         return new Cluster(
                 found.cluster().draft,

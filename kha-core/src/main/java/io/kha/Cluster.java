@@ -241,12 +241,12 @@ public final class Cluster implements JsonDocument {
 
     /** The hosts that are taken out of the cluster. They are not among {@link #hosts()}. */
     public List<Host> leaving() {
-        return draft.leaving();
+        return derived.leaving;
     }
 
     /** Those of the {@link #hosts()} that are out for repair. */
     public List<Host> outForRepair() {
-        return draft.outForRepair().stream().map(this::host).toList();
+        return derived.outForRepair;
     }
 
     /** How nodes are taken out of service. */

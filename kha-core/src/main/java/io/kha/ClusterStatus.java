@@ -66,7 +66,8 @@ public record ClusterStatus(
      * the archive of {@code kha diagnose}, only {@link CertificateStatus#pem()} and
      * {@link CertificateStatus#certificate()} are lost.
      *
-     * @throws KhaException if the text is not a status; the message says where
+     * @throws KhaException if the text is not a status; the message says where. Also if it is larger than an eighth of the JVM's maximum
+     *     heap, or has too many values for that heap
      */
     public static ClusterStatus read(String json) {
         return StoredStatus.read(StoredJson.parse("status", json));

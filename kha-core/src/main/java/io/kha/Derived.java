@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.HardenedSettings;
+import io.kha.internal.model.HostWords;
 import io.kha.internal.util.IndexedList;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -15,8 +16,11 @@ final class Derived {
     final List<Host> hosts;
     final List<Host> workers;
     final List<Host> held;
+    final List<Host> leaving;
+    final List<Host> outForRepair;
     final Function<Host, NodeSettings> nodes;
     final Kubeadm kubeadm;
+    private final HostWords words;
 
     Derived(Draft draft) {
         version = draft.version().orElseThrow();
@@ -24,6 +28,11 @@ final class Derived {
         etcdMembers = draft.etcdMembers();
         hosts = new IndexedList<>(draft.hosts()); // steps ask for each host whether it is among them
         workers = new IndexedList<>(draft.workers());
+        words = new HostWords(hosts);
+        leaving = new IndexedList<>(draft.leaving());
+        outForRepair = new IndexedList<>(draft.outForRepair().stream()
+                .flatMap(name -> words.first(name).stream())
+                .toList());
         nodes = NodeSettings.byHost(draft);
         held = new IndexedList<>(workers.stream()
                 .filter(worker -> nodes.apply(worker)
@@ -40,10 +49,8 @@ final class Derived {
     }
 
     Host host(String name, String cluster) {
-        return hosts.stream()
-                .filter(h -> h.name().equals(name))
-                .findFirst()
-                .or(() -> hosts.stream().filter(h -> h.address().equals(name)).findFirst())
+        return words.first(name)
+                .filter(host -> host.name().equals(name) || host.address().equals(name))
                 .orElseThrow(() -> new NoSuchElementException("no host \"" + name + "\" in " + cluster + ": " + hosts));
     }
 }

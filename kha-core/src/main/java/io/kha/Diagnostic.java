@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.transport.CommandAnswer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -114,7 +115,8 @@ public record Diagnostic(
      * Reads the result of {@link #toJson()}, also that of another version of kha, or an entry of a result's {@code findings}, {@code
      * problems} or {@code failure}. Unknown keys are ignored, and an unknown code becomes {@link ErrorCode#UNKNOWN}.
      *
-     * @throws KhaException if the text is not a diagnostic; the message says where
+     * @throws KhaException if the text is not a diagnostic; the message says where. Also if it is larger than an eighth of the JVM's maximum
+     *     heap, or has too many values for that heap
      */
     public static Diagnostic read(String json) {
         return StoredDiagnostic.read(StoredJson.parse("diagnostic", json));
@@ -213,9 +215,14 @@ public record Diagnostic(
         });
     }
 
-    /** Returns this diagnostic with one more detail, unless that is empty. In {@link #what()}, it follows the separator. */
+    /**
+     * Returns this diagnostic with one more detail, unless that is empty. In {@link #what()}, it follows the separator. After a comma, the
+     * text continues the headline or the last detail instead, because each part is printed on a line of its own.
+     */
     public Diagnostic withDetail(String separator, String detail) {
-        return detail.isEmpty() ? this : withText(what + separator + detail, headline, Lists.with(details, detail));
+        var parts = new ArrayList<>(Lists.concat(List.of(headline), details));
+        parts.add(separator.startsWith(",") ? parts.removeLast() + separator + detail : detail);
+        return detail.isEmpty() ? this : withText(what + separator + detail, parts.removeFirst(), parts);
     }
 
     /** The same for a detail that {@link #what()} has in parentheses. */

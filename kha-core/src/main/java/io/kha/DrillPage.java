@@ -22,7 +22,8 @@ final class DrillPage {
     private static final List<LegendEntry> LEGEND = List.of(
             new LegendEntry("good", "requests to the API: within 250 ms"),
             new LegendEntry("slow", "within a second"),
-            new LegendEntry("bad", "slower or failed, and where the drill stopped something"));
+            new LegendEntry("bad", "slower or failed"),
+            new LegendEntry("stop", "the drill stopped a component"));
 
     private final DrillReport report;
     private final TimeAxis axis;

@@ -34,7 +34,7 @@ final class DrillText {
 
     /** What "passed" does not say: the failures that the cluster can take, and the parts that were not tried. */
     static List<String> limits(DrillReport report) {
-        var now = report.health().map(health -> "The cluster now: " + health + ".");
+        var now = report.health().map(health -> "Health after the drill: " + health + ".");
         var all = Lists.concat(now.stream().toList(), skipped(report.skipped()));
         return report.simulated()
                 ? Lists.with(all, "The hosts were simulated, so this says nothing about a real cluster.")
@@ -43,7 +43,7 @@ final class DrillText {
 
     private static List<String> skipped(Map<String, String> parts) {
         return parts.entrySet().stream()
-                .map(part -> "Skipped " + part.getKey() + ": " + part.getValue() + ".")
+                .map(part -> "Skipped the " + part.getKey() + " test: " + part.getValue() + ".")
                 .toList();
     }
 

@@ -78,7 +78,7 @@ public interface Event extends JsonDocument {
         }
     }
 
-    /** A host has begun to forward binaries and images to other hosts, through a second sshd at this port. Plans do not show that. */
+    /** A host has begun to forward binaries and images to other hosts, through a second sshd at this port. */
     record Serving(String host, String step, int port) implements JsonDocument, Event {
         @Override
         public String toString() {

@@ -15,7 +15,7 @@ import java.util.List;
  * @param hosts the names of the hosts with the drift, the work or the effect. An edit of a host names that host, and an edit of a pool names
  *     the pool's hosts. Empty for other kinds, and for the whole cluster
  * @param action what happens: {@code add}, {@code remove} or {@code change} for an edit, and a word such as {@code restart} or {@code
- *     drain} for an effect. The manual's page {@code reference/json.md} lists them; later versions may add more. Empty for other kinds, and
+ *     drain} for an effect or for {@link #ALSO}. The manual's page {@code reference/json.md} lists them; later versions may add more. Empty for other kinds, and
  *     in plans that were saved before {@linkplain Plan#format() format} 5
  * @param components what the action is done to, such as {@code kube-apiserver}, {@code etcd} or the name of an add-on. For an edit, the
  *     component or add-on in whose section of the definition it is. Empty if the action is about whole hosts or the whole cluster
@@ -55,6 +55,9 @@ public record Highlight(
      * {@link #action()} and {@link #components()} have its parts.
      */
     public static final String EFFECT = "effect";
+
+    /** What an apply does besides its steps. The subject is the {@link #action()}: {@code lock}, {@code record} or {@code serve}. */
+    public static final String ALSO = "also";
 
     public Highlight {
         kind = Shown.visible(kind);

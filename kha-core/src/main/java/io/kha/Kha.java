@@ -392,7 +392,7 @@ public final class Kha implements AutoCloseable {
      *
      * @param life how long hosts can join with the command
      * @throws KhaException if no master that answers has a control plane, the token cannot be created, the endpoint is a
-     *     {@link NodeProxy}, or kubelets need {@linkplain Pki#kubeletServingCertificates serving certificates}
+     *     {@link NodeProxy}, the definition has {@link Binaries} or a {@link CloudProvider}, or kubelets need {@linkplain Pki#kubeletServingCertificates serving certificates}
      */
     public JoinCommand joinCommand(Cluster cluster, Duration life) {
         return calls.work("joinCommand", cluster, it -> {

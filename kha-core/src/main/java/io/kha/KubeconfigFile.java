@@ -181,7 +181,7 @@ final class KubeconfigFile {
             if (own.containsKey(data) && !Boolean.FALSE.equals(value.remove(key))) {
                 warn.accept(
                         "the " + kind + " " + name + " had " + key + ", and now has " + data + " in its place",
-                        "if you need your setting, give it to an entry with another name");
+                        "to keep your setting, put it into a kubeconfig entry with another name");
             }
         }
         var entries = new ArrayList<Object>(entries(all, kind + "s").toList());

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.definition.NormalForm;
+import io.kha.internal.document.AlsoDone;
 import io.kha.internal.document.Estimate;
 import io.kha.internal.document.HighlightsText;
 import io.kha.internal.document.PlanDigest;
@@ -48,7 +49,8 @@ public final class Plan implements JsonDocument {
      *
      * @param cluster the cluster as it was planned; the document has only its digest, and the addresses that its DNS names had
      * @param json the result of {@link #toJson()}
-     * @throws KhaException if the text is not a plan, is damaged or of another version, or belongs to a cluster of another name
+     * @throws KhaException if the text is not a plan, is damaged or of another version, or belongs to a cluster of another name.
+     *     Also if it is larger than a quarter of the JVM's maximum heap, or has too many values for that heap
      */
     public static Plan read(Cluster cluster, String json) {
         var document = PlanDocument.read(json, cluster.wording());
@@ -62,7 +64,10 @@ public final class Plan implements JsonDocument {
         parts.problems = document.problems().stream()
                 .map(it -> it.read(cluster.warnings()))
                 .toList();
-        parts.highlights = document.highlights();
+        parts.highlights = document.highlights().stream()
+                .filter(it -> !it.kind().equals(Highlight.ALSO))
+                .toList();
+        parts.highlightsAlso = parts.highlights.size() < document.highlights().size();
         parts.executions = document.executions();
         parts.saved = true;
         parts.format = document.format();
@@ -100,7 +105,7 @@ public final class Plan implements JsonDocument {
                         updatesHistory(),
                         digest(),
                         (int) estimate().orElse(Duration.ZERO).toSeconds(),
-                        parts.highlights,
+                        highlights(),
                         Resolution.addresses(parts.cluster),
                         PlanDocument.destroys(parts.steps),
                         parts.executions,
@@ -117,10 +122,11 @@ public final class Plan implements JsonDocument {
 
     /**
      * What changes in the definition since the last apply, what is found on the hosts, and what users will feel, as {@link #summary()} and
-     * {@link #diff()} begin with it. Empty for a plan without changes, and before {@linkplain #format() format} 3.
+     * {@link #diff()} begin with it. What an apply {@linkplain Highlight#ALSO also does} comes last, unless an earlier kha saved the plan.
+     * Empty if an apply would do nothing, and before {@linkplain #format() format} 3.
      */
     public List<Highlight> highlights() {
-        return parts.highlights;
+        return parts.highlightsAlso ? Lists.concat(parts.highlights, AlsoDone.of(parts)) : parts.highlights;
     }
 
     /**
@@ -373,7 +379,11 @@ public final class Plan implements JsonDocument {
         var brief = HighlightsText.brief(ProblemsText.highlights(this));
         return this + "\n" + ProblemsText.errors(this) + ProblemsText.causes(this)
                 + (errors().isEmpty()
-                        ? brief + work + LossText.listed(destroys()) + ProblemsText.warnings(this)
+                        ? brief
+                                + work
+                                + AlsoDone.text(parts)
+                                + LossText.listed(destroys())
+                                + ProblemsText.warnings(this)
                         : ProblemsText.warnings(this) + brief);
     }
 

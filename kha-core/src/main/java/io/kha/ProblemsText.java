@@ -97,7 +97,7 @@ final class ProblemsText {
                 .map(PlannedStep::id)
                 .toList();
         var shown = new ArrayList<Highlight>();
-        for (var it : plan.highlights()) {
+        for (var it : plan.parts.highlights) {
             if (!(it.kind().equals(Highlight.DUE) && counted.contains(it.subject()))) {
                 shown.add(it);
             }
@@ -111,7 +111,7 @@ final class ProblemsText {
 
     /** Whether a warning is shown among the effects. A plan keeps an outage in both lists, because programs read either. */
     static boolean isEffect(Diagnostic problem, Plan plan) {
-        return plan.highlights().stream().anyMatch(it -> repeats(problem, it));
+        return plan.parts.highlights.stream().anyMatch(it -> repeats(problem, it));
     }
 
     /** A warning is not shown again if an effect has the same text. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param event what happened, on which host and in which step
  * @param waitedFor the event that let the step of this event begin: the end of the step that it waited for last, on this host or on
  *     another. Empty for the first steps of a run
+ * @param title the title of the event's step, as the plan has it; the step's id if the plan does not have that step
  */
 public record RunEvent(
         String cluster,
@@ -26,10 +27,12 @@ public record RunEvent(
         Instant time,
         Duration took,
         Event event,
-        @JsonIgnore Optional<Event> waitedFor) implements JsonDocument {
+        @JsonIgnore Optional<Event> waitedFor,
+        @JsonIgnore String title)
+        implements JsonDocument {
     /** Returns an event that waited for no other. */
     public static RunEvent of(String cluster, String run, Instant time, Duration took, Event event) {
-        return new RunEvent(cluster, run, time, took, event, Optional.empty());
+        return new RunEvent(cluster, run, time, took, event, Optional.empty(), event.step());
     }
 
     @JsonProperty("event")

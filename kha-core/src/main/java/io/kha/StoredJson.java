@@ -3,6 +3,7 @@ package io.kha;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.JsonSize;
 import io.kha.internal.util.RecordIntrospector;
 import io.kha.internal.util.Shown;
 import java.time.Instant;
@@ -50,6 +51,13 @@ record StoredJson(String document, JsonNode tree) {
     static StoredJson parse(String document, String json) {
         var text = GivenText.unmarked(Objects.requireNonNull(json, "json"));
         try {
+            // The records need as much room again as their tree.
+            if (!JsonSize.fits(JSON, text, Runtime.getRuntime().maxMemory() / 2)) {
+                throw ErrorCode.INVALID_FILE.exception(
+                        "the " + document + " cannot be read: its " + text.length()
+                                + " characters need more memory than the JVM has",
+                        "check that it is the right text, or give the JVM more heap with -Xmx");
+            }
             return new StoredJson(document, JSON.readTree(text));
         } catch (JacksonException e) { // its message would quote the text
             var line =

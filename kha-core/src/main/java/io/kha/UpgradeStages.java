@@ -69,7 +69,7 @@ final class UpgradeStages {
         if (running.minor() >= to.minor() || !Artifacts.followVersion(target, oldest)) {
             return List.of();
         }
-        if (to.minor() > Release.NEWEST
+        if (!Release.of(target).isKnown()
                 && to.minor() > running.minor() + 1) { // a typo would go too far, with no way back
             throw ErrorCode.VERSION_SKEW.exception("Kubernetes " + to + " is newer than 1." + Release.NEWEST
                     + ", the newest version that this kha knows, and the cluster runs " + running

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Allocated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -581,7 +582,7 @@ class DefinitionEditTest {
     }
 
     @Test
-    void tenTimesTheHosts_costAtMostTwelveTimesAsMuch() throws ReflectiveOperationException {
+    void tenTimesTheHosts_costAtMostTwelveTimesAsMuch() {
         cost(100); // loads the classes
         long few = cost(100);
         long many = cost(1000);
@@ -589,7 +590,7 @@ class DefinitionEditTest {
         assertTrue(many <= 12 * few, many + " bytes against " + few);
     }
 
-    private static long cost(int hosts) throws ReflectiveOperationException {
+    private static long cost(int hosts) {
         var text = HEAD.replace("10.244.0.0/16", "10.128.0.0/12") + "workers:\n"
                 + IntStream.range(0, hosts)
                         .mapToObj(
@@ -597,21 +598,11 @@ class DefinitionEditTest {
                         .collect(Collectors.joining());
         var wanted = Definition.parse(text)
                 .with(c -> c.kubernetes("1.36.4").retire("w50").addWorkers("10.2.0.1"));
-        long before = allocated();
+        long before = Allocated.bytes();
         var edited = Definition.edit(text, wanted);
-        long cost = allocated() - before;
+        long cost = Allocated.bytes() - before;
         assertEquals(wanted, Definition.parse(edited));
         return cost;
-    }
-
-    /** By reflection, because the module does not read jdk.management. */
-    private static long allocated() throws ReflectiveOperationException {
-        var threads = Class.forName("java.lang.management.ManagementFactory")
-                .getMethod("getThreadMXBean")
-                .invoke(null);
-        return (long) Class.forName("com.sun.management.ThreadMXBean")
-                .getMethod("getCurrentThreadAllocatedBytes")
-                .invoke(threads);
     }
 
     private Executable edit(String text, Consumer<Cluster.Builder> change, String diff) {

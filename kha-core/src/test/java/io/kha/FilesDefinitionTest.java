@@ -195,6 +195,8 @@ class FilesDefinitionTest {
                 .filter(path -> !path.matches(".*/(dnf|yum)\\.conf")); // kha leaves these to a definition that has them
         var more = Stream.of(
                 "/etc/kubernetes/proxy.conf",
+                "/var/lib/kha/cluster",
+                "/var/lib/kha/settings/files",
                 "/home/ops/.kube/config",
                 "/etc/apt/sources.list.d/own.list",
                 "/var/log/kubernetes/audit/audit.log");

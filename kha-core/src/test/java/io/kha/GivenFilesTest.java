@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.JsonSize;
+import io.kha.internal.util.JsonTrees;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -216,8 +217,16 @@ class GivenFilesTest {
                 "more than 200000 values",
                 () -> Definition.parse(BRIDGE + "kubeadm: {kubelet: {x: [" + "1,\n".repeat(200_000) + "]}}"));
         refused("levels deep", () -> Definition.parse(BRIDGE + "<<: &a [*a]"));
-        assertFalse(JsonSize.fits("[" + "{},".repeat(20_000) + "{}]", 1 << 20));
-        assertTrue(JsonSize.fits("[" + "{},".repeat(2_000) + "{}]", 1 << 20));
+        assertFalse(JsonSize.fits(JsonTrees.JSON, "[" + "{},".repeat(20_000) + "{}]", 1 << 20));
+        assertTrue(JsonSize.fits(JsonTrees.JSON, "[" + "{},".repeat(2_000) + "{}]", 1 << 20));
+    }
+
+    @Test
+    void storedJsonThatWouldFillTheHeapIsRefused() {
+        var values = "[" + "0,".repeat((int) (Runtime.getRuntime().maxMemory() / 200)) + "0]";
+
+        refused("more heap with -Xmx", () -> ClusterStatus.read(values));
+        refused("more heap with -Xmx", () -> Diagnostic.read(values));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Allocated;
 import io.kha.internal.definition.Edits;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.step.Inventory;
@@ -14,7 +15,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +102,56 @@ class HostChangesTest {
         var gone = retired.with(c -> c.forget(name));
         assertEquals(List.of(), gone.leaving());
         assertEquals(gone, CLUSTER.with(c -> c.retire(name).forget(host.address())));
+    }
+
+    @Test
+    void severalHostsLeaveAsTheyDoOneByOne() {
+        var words = List.of("w9", "g3", "10.0.0.31", "w2", "m1", "w1");
+        var oneByOne = CLUSTER;
+        for (var word : words) {
+            oneByOne = oneByOne.with(c -> c.retire(word));
+        }
+
+        assertEquals(oneByOne, CLUSTER.with(c -> c.retire(words.toArray(String[]::new))));
+        assertEquals(oneByOne, CLUSTER.with(c -> c.leaving("w9", "g3", "ip-10-0-0-31", "w2", "m1", "w1", "10.0.0.21")));
+    }
+
+    @Test
+    void aChangeOfManyHostsCostsTheSameForEach() {
+        Map<String, BiConsumer<Cluster.Builder, String[]>> changes = Map.of(
+                "retire",
+                Cluster.Builder::retire,
+                "leaving",
+                Cluster.Builder::leaving,
+                "forget",
+                (c, hosts) -> c.retire(hosts).forget(hosts),
+                "repair",
+                (c, hosts) -> c.takeOutForRepair(hosts).bringBack(hosts));
+        changes.forEach((name, change) -> {
+            allocated(50, change); // what is made once
+            long few = allocated(50, change);
+            long many = allocated(500, change);
+            assertTrue(many < 12 * few, name + ": " + few + " bytes with 50 workers, " + many + " with 500");
+        });
+    }
+
+    private static long allocated(int count, BiConsumer<Cluster.Builder, String[]> change) {
+        var workers = Hosts.range("10.0.1.1", count);
+        var pools = IntStream.range(0, count / 10)
+                .mapToObj(i -> Pool.named("p" + i)
+                        .hosts(workers.subList(10 * i, 10 * i + 5))
+                        .ssh(it -> it.user("ops")))
+                .toList();
+        var cluster = CLUSTER.with(c -> c.network(Cni.bridge("100.64.0.0/10"))
+                .outForRepair()
+                .workers(workers)
+                .pools(pools));
+        var half = workers.stream().limit(count / 2).map(Host::name).toArray(String[]::new);
+        long before = Allocated.bytes();
+        var changed = cluster.with(c -> change.accept(c, half));
+        long bytes = Allocated.bytes() - before;
+        assertTrue(changed.workers().containsAll(workers.subList(count / 2, count)));
+        return bytes;
     }
 
     @Test

@@ -431,14 +431,9 @@ class InvalidClusterTest {
                         c -> c.etcd(Etcd.external("10.0.0.31", "10.0.0.32", "10.0.0.33", "10.0.0.34")),
                         "etcd.members: etcd with 4 members survives no more failures than with 3"),
                 say(
-                        c -> c.kubernetes("1.38.0"),
-                        "kubernetes: Kubernetes 1.38.0 is newer than 1.37, the newest version that this kha knows, and is"
-                                + " installed like 1.37"),
-                say(
-                        c -> c.kubernetes("1.41.2").kubeadm(k -> k.kubelet(Map.of("cgroupDriver", "systemd"))),
-                        "kubernetes: Kubernetes 1.41.2 is newer than 1.37, the newest version that this kha knows, and is"
-                                + " installed like 1.37\nkubeadm.kubelet.cgroupDriver: kubelets do not start with this field from"
-                                + " 1.38 on, because they ask the container runtime"));
+                        c -> c.kubernetes("1.39.0"),
+                        "kubernetes: Kubernetes 1.39.0 is newer than 1.38, the newest version that this kha knows, and is"
+                                + " installed like 1.38"));
     }
 
     @ParameterizedTest(name = "{1}")

@@ -359,7 +359,7 @@ class InventoryTest {
             [masters]~ansible_password=hunter2 | is not a name or an address
             [masters:var]~a=hunter2 | line 2: a section
             [a:children]~b~[b:children]~a | contain each other: a, b
-            all: &a~  children: {b: *a} | in a circle
+            all: &a~  children: {b: *a} | in a cycle
             all:~  hosts: [m1] | without a - in front
             all:~  vars: {a: hunter2~ b | is not valid YAML
             plugin: aws_ec2 | ansible-inventory --list --yaml

@@ -55,6 +55,20 @@ class MessagesTest {
     }
 
     @Test
+    void thePlaceDoesNotCutASentence() {
+        var problem = error("w1", "the host key is a", "")
+                .withDetail(", ", "but the pinned key is b")
+                .withDetail(". ", "Nothing was sent")
+                .withDetail(", ", "so nothing has changed");
+        assertEquals(
+                "the host key is a, but the pinned key is b. Nothing was sent, so nothing has changed", problem.what());
+        assertEquals("""
+                error[node-problem]: the host key is a, but the pinned key is b
+                  --> w1
+                  Nothing was sent, so nothing has changed""", Messages.of(List.of(problem)));
+    }
+
+    @Test
     void aSecretLeavesDetailsAndLines() {
         var what = Diagnostics.of("it has the token").withDetail(" ", "abc123");
         var masked = Remedies.of("give the token ", Remedies.command("m1", "echo abc123"))

@@ -1,6 +1,7 @@
 package io.kha;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -96,9 +97,33 @@ class NamedNetworkTest {
         assertEquals(
                 "[chart calico]", read("calico: 3.31.7", VIP).network().addons().toString());
         assertTrue(traffic(cluster).contains("TCP port 179, UDP port 4789, TCP port 5473"), traffic(cluster));
+    }
+
+    private List<String> operatorImages(String calico) throws IOException {
+        var cluster = read("calico: " + calico, VIP);
         var chart = cluster.network().chart().orElseThrow();
-        assertTrue(NetworkChart.operatorImages(chart, ChartValues.of(chart, cluster))
-                .contains("quay.io/calico/node:v3.32.1"));
+        return NetworkChart.operatorImages(chart, ChartValues.of(chart, cluster));
+    }
+
+    @Test
+    void calicosImagesAreThoseOfItsRelease_andNoneAreGuessed() throws IOException {
+        assertTrue(operatorImages("3.32.4").contains("quay.io/calico/typha:v3.32.4"));
+        assertEquals(
+                List.of(
+                        "quay.io/calico/calico:v3.33.1",
+                        "quay.io/calico/node:v3.33.1",
+                        "quay.io/calico/third-party-cni-plugins:v3.33.1",
+                        "quay.io/calico/whisker:v3.33.1"),
+                operatorImages("3.33.1"));
+        assertEquals(List.of(), operatorImages("3.34.0"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cilium, 1.20.99, 1.21.0, 1.20", "calico, 3.33.99, 3.34.0, 3.33"})
+    void aNewerMinorVersionGetsAWarning(String network, String known, String newer, String newest) throws IOException {
+        assertFalse(read(network + ": " + known, VIP).warnings().toString().contains("is newer"));
+        var warnings = read(network + ": " + newer, VIP).warnings().toString();
+        assertTrue(warnings.contains(network + " " + newer + " is newer than " + newest + ","), warnings);
     }
 
     @Test

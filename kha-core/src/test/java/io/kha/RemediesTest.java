@@ -140,7 +140,7 @@ class RemediesTest {
                 List.of(
                         "write maxPods",
                         "write clusterDNS",
-                        "correct or remove the field, unless it was added after Kubernetes 1.37"),
+                        "correct or remove the field, unless it was added after Kubernetes 1.38"),
                 warnings.stream().map(Diagnostic::remedy).toList());
     }
 

@@ -2,4 +2,4 @@ given: {m1: {files: {/etc/kubernetes/pki/etcd/ca.crt: {ca: three etcd-ca}, /etc/
 done: [{on: m1, days-ago: 360}]
 but: {m3: {silent: true}}
 expect:
-  refused: {where: m1, what: "(the certificate expires in 5 days), which waits until all other members are healthy, but these do not answer: [m3]", remedy: make these members reachable}
+  refused: {where: m1, what: "(the certificate expires in 5 days), but a renewal needs all other members, and these do not answer: [m3]", remedy: make these members reachable}

@@ -1,4 +1,4 @@
 given:
   m1: {files: {/sys/fs/cgroup/memory: ""}}
 expect:
-  refused: {where: m1, what: cgroups of version 1, remedy: failCgroupV1}
+  refused: {where: m1, what: uses cgroup v1, remedy: failCgroupV1}

@@ -1,4 +1,4 @@
 given:
   m1: {files: {/sys/devices/system/cpu/cpu0: ""}}
 expect:
-  refused: {where: m1, what: one processor, remedy: 'ignorePreflight("NumCPU")'}
+  refused: {where: m1, what: one CPU, remedy: 'ignorePreflight("NumCPU")'}

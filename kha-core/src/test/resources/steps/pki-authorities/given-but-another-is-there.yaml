@@ -5,4 +5,4 @@ given:
       /etc/kubernetes/pki/etcd/ca.crt: {ca: four etcd-ca}
       /etc/kubernetes/pki/etcd/ca.key: {ca-key: four etcd-ca, mode: "0600"}
 expect:
-  refused: {where: pki, what: the given CA is not the cluster, remedy: kha.planRotation}
+  refused: {where: pki, what: "the definition's CA differs from the cluster", remedy: kha.planRotation}

@@ -1,14 +1,14 @@
-cluster: {kubernetes: 1.38.0, downloads: {containerd: 2.1.4, runc: 1.3.2}}
+cluster: {downloads: {containerd: 2.1.4, runc: 1.3.2}}
 inventory: {programs: [runtime/containerd, runtime/ctr, runtime/containerd-shim-runc-v2, runtime/runc]}
 given:
   m1:
     units: {containerd.service: enabled active}
     commands:
-      containerd config dump: "version = 2\n  [plugins.\"io.containerd.grpc.v1.cri\"]\n    enable_unprivileged_ports = false\n"
-      containerd --version: "containerd github.com/containerd/containerd 1.6.20~ds1 1.6.20~ds1-1+b1\n"
+      containerd config dump: "version = 2\n  [plugins.\"io.containerd.grpc.v1.cri\"]\n    disable_apparmor = false\n"
+      containerd --version: "containerd github.com/containerd/containerd 1.4.13~ds1 1.4.13~ds1-1~deb11u4\n"
       runc --version: "runc version 1.1.5+ds1\nspec: 1.0.2-dev\n"
 expect:
-  change: the host has runc 1.1.5, not 1.3.2; the host has containerd 1.6.20, not 2.1.4
+  change: the host has runc 1.1.5, not 1.3.2; the host has containerd 1.4.13, not 2.1.4
   ops:
     - apt install ca-certificates
     - write /var/lib/kha/containerd 0644

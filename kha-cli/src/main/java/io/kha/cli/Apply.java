@@ -84,7 +84,8 @@ final class Apply extends ChangingCommand {
     Plan plan(Kha kha, Cluster cluster) {
         if (saved != null && !absent.hosts().names().isEmpty()) {
             throw ErrorCode.INVALID_CALL.exception(
-                    "a saved plan says which hosts may be absent", "give --absent to kha plan");
+                    "absent hosts cannot be named with a saved plan, because the plan already lists them",
+                    "give --absent to kha plan");
         }
         return saved == null ? kha.plan(cluster, absent.hosts()) : Plan.read(cluster, saved);
     }

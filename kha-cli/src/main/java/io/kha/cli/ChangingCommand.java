@@ -87,7 +87,7 @@ abstract class ChangingCommand extends ClusterCommand {
         if (applied.diagnostics().stream()
                 .anyMatch(it -> it.code().equals(ErrorCode.UNFINISHED_WORK)
                         && it.where().equals("restore"))) {
-            next("do the work that the restore has left", "apply");
+            next("apply the changes that the restore skipped", "apply");
         } else {
             next("check the cluster's health", "verify");
         }
@@ -145,7 +145,10 @@ abstract class ChangingCommand extends ClusterCommand {
             timeline = Timeline.simulated();
         }
         var plan = plan(kha, cluster);
-        var stages = plan.errors().isEmpty() ? List.of(cluster) : stages(kha, cluster);
+        // Stages cannot mend a refused login, and looking for them would repeat it.
+        boolean mayHaveStages =
+                plan.errors().stream().anyMatch(it -> !it.code().equals(ErrorCode.AUTHENTICATION_FAILED));
+        var stages = mayHaveStages ? stages(kha, cluster) : List.of(cluster);
         if (stages.size() == 1) {
             return apply(kha, plan);
         }
@@ -209,7 +212,7 @@ abstract class ChangingCommand extends ClusterCommand {
             applying = true;
             var outcome = kha.apply(approved, progress, cancellation);
             if (plan.saved() && outcome instanceof Outcome.Applied applied && applied.changes() == 0) {
-                people().println("Nothing of this plan was left: nothing was built, changed or destroyed now.");
+                people().println("All steps of this plan were already done, so nothing was changed.");
             }
             report(text(outcome) + (outcome instanceof Outcome.Applied done ? rest(plan, done) : ""), outcome);
             plan.steps().forEach(step -> changedHosts.add(step.host())); // for the document of a later stage

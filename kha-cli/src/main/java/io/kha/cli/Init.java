@@ -1,8 +1,10 @@
 package io.kha.cli;
 
+import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
+import io.kha.Host;
 import io.kha.Inventory;
 import io.kha.Wording;
 import java.io.IOException;
@@ -74,7 +76,7 @@ final class Init extends Subcommand {
             found = masters == null ? found : found.mastersFrom(masters);
             found = workers == null ? found : found.workersFrom(workers);
             found = etcd == null ? found : found.etcdFrom(etcd);
-            var made = found.convert(Definition.parse(text));
+            var made = found.convert(withPodCidrFor(found.hosts(), Definition.parse(text)));
             warnings.addAll(made.warnings());
             terminal().warn(warnings);
             people().print(made.summary());
@@ -93,6 +95,22 @@ final class Init extends Subcommand {
         warnings.addAll(outdated);
         document(Map.of("file", file.toString(), "problems", warnings));
         return Main.DONE;
+    }
+
+    /** Widens or moves the starter's pod CIDR, 10.244.0.0/16, so that it has a /24 for each host and contains none of them. */
+    private static Cluster withPodCidrFor(List<Host> hosts, Cluster starter) {
+        int bits = hosts.size() > 1024 ? 5 : hosts.size() > 256 ? 2 : 0;
+        var taken = hosts.stream()
+                .map(Host::address)
+                .filter(address -> address.matches("10(\\.\\d{1,3}){3}"))
+                .map(address -> Integer.parseInt(address.split("\\.", -1)[1]) >> bits)
+                .toList();
+        int block = 244 >> bits;
+        while (taken.contains(block) && block > 128 >> bits) { // the Services' CIDR is below
+            block--;
+        }
+        var pods = "10.%s.0.0/%s".formatted(block << bits, 16 - bits);
+        return starter.with(c -> c.network(starter.network().podSubnet(pods)));
     }
 
     private List<Diagnostic> outdatedDefaults() {

@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.Plan;
@@ -91,9 +92,10 @@ final class PlanCommand extends ClusterCommand {
         Files.writeString(file, plan.toJson());
     }
 
-    /** Then the plan of a stage would be refused too, after further waits for that host. */
+    /** Then the plan of a stage would be refused too, after further waits for that host, or further logins. */
     private static boolean missesHost(Plan plan) {
-        return plan.diagnostics().stream()
-                .anyMatch(it -> it.isError() && it.code().equals(ErrorCode.HOST_UNREACHABLE));
+        return plan.errors().stream()
+                .map(Diagnostic::code)
+                .anyMatch(List.of(ErrorCode.HOST_UNREACHABLE, ErrorCode.AUTHENTICATION_FAILED)::contains);
     }
 }

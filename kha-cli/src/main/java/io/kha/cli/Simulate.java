@@ -63,7 +63,7 @@ final class Simulate extends Subcommand {
             try (var fleet = SimulatedFleet.keptIn(folder, hosts)) {
                 fleet.buildWithKubeadm("1.35.8", hosts.getFirst(), hosts.subList(1, hosts.size()));
             }
-            people().println("The simulated hosts have a cluster of kubeadm. Now run kha adopt " + kubeadm.getFirst());
+            people().println("The simulated hosts have a kubeadm cluster. Now run kha adopt " + kubeadm.getFirst());
             document(Map.of("simulated", true, "off", off, "on", on, "kubeadm", kubeadm));
             return Main.DONE;
         }

@@ -20,7 +20,7 @@ final class TakeOver extends ClusterCommand {
         people().println("Any other run on the hosts of " + cluster.name() + " will fail at its next write.");
         approval.require(terminal(), cluster.name());
         kha.takeOver(cluster);
-        result("No other run holds the hosts now.", Map.of("outcome", "taken-over"));
+        result("No other run holds a lock on the hosts now.", Map.of("outcome", "taken-over"));
         next("see what the other run left unfinished", "status");
         return Main.DONE;
     }

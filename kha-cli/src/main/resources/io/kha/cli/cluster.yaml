@@ -1,7 +1,7 @@
 # The definition of a cluster. "kha plan" shows what would change on the hosts,
 # and "kha apply" makes the changes. Add --simulated to try either without hosts.
 name: prod
-kubernetes: 1.36.8
+kubernetes: 1.37.4
 
 # Control plane nodes (masters) and workers: IP addresses, DNS names, or
 # {name: m1, address: 10.0.0.11, port: 22}. Three masters tolerate one failure.
@@ -9,6 +9,9 @@ kubernetes: 1.36.8
 masters: [10.0.0.11, 10.0.0.12, 10.0.0.13]
 workers: [10.0.0.21, 10.0.0.22]
 # mastersRunPods: true
+
+# kha logs in as root, which cloud images do not allow. Other users need sudo.
+# ssh: {user: ubuntu}
 
 # How nodes reach the API server. nodeProxy runs a load balancer on every node
 # and works in any network, but your own kubeconfig then points to one master.

@@ -84,7 +84,7 @@ class GeneratedPagesTest {
                 workers:
                   - {name: "worker-[1:2]", address: "10.0.0.[21:22]"}
                 """;
-        var wanted = running.replace("1.36.4", "1.37.2") + "  - {name: worker-3, address: 10.0.0.23}\n";
+        var wanted = running.replace("1.36.4", "1.37.3") + "  - {name: worker-3, address: 10.0.0.23}\n";
         var screen = new ByteArrayOutputStream();
         var terminal = Terminals.of(screen, SimulatedFleet.of(Definition.parse(wanted)));
         var file = Files.writeString(folder.resolve("cluster.yaml"), running);

@@ -208,6 +208,7 @@ class KeptHostsTest {
     void theTutorialOnAdoptionRunsAsItIsWritten() throws IOException {
         var blocks = Example.in(Files.readString(Path.of("../docs/tutorial-adoption.md")));
         for (var block : blocks) {
+            assertFalse(block.text().matches("(?s).*KHA_SIMULATED=(?!\\$PWD/).*"), "a cd would lose the hosts");
             switch (block.mark()) {
                 case "console" ->
                     Stream.of(("\n" + block.text()).split("\n\\$ ", -1))
@@ -366,7 +367,7 @@ class KeptHostsTest {
         kha(0, "apply --yes");
         kha(0, "backup ./backup");
         define(ONE_MASTER + "system: {packages: [nfs-common]}");
-        kha(0, "restore ./backup --confirm prod", "has left:\n  kha apply");
+        kha(0, "restore ./backup --confirm prod", "the restore skipped:\n  kha apply");
     }
 
     @Test

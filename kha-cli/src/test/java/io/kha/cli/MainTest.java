@@ -37,10 +37,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -441,8 +445,8 @@ class MainTest {
         var text = ONE_MASTER + "addons: {install: [{name: map, manifests: map.yaml}]}\n";
         var file = Files.writeString(folder.resolve("cluster.yaml"), text);
         kha(2, "plan --out ./plan.json");
-        assertFalse(kha(0, "apply ./plan.json --yes").out.contains("Nothing of this plan"));
-        kha(0, "apply ./plan.json --yes").says("as it was saved", "nothing was built, changed or destroyed now");
+        assertFalse(kha(0, "apply ./plan.json --yes").out.contains("were already done"));
+        kha(0, "apply ./plan.json --yes").says("as it was saved", "already done, so nothing was changed");
         Files.writeString(file, text + "system: {sysctl: {vm.max_map_count: 262144}}");
         kha(0, "apply --yes");
         var old = kha(1, "apply ./plan.json --yes").says("revision 2 was applied", "nothing was changed or destroyed");
@@ -831,6 +835,19 @@ class MainTest {
                     .says("does not import these variables");
             assertEquals(3, Definition.read(folder.resolve(kind)).etcdMembers().size());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"255, 1, 10.244.0.0/16", "1, 244, 10.243.0.0/16", "256, 245, 10.240.0.0/14", "1024, 1, 10.224.0.0/11"})
+    void anInventoryGetsAPodCidrThatFitsItsHosts(int workers, int network, String pods) throws IOException {
+        Files.writeString(
+                folder.resolve("hosts"),
+                IntStream.range(0, workers)
+                        .mapToObj(i -> "w%d ansible_host=10.%d.%d.%d\n".formatted(i, network, i / 200, 1 + i % 200))
+                        .collect(Collectors.joining("", "[masters]\nm ansible_host=10.0.0.1\n[workers]\n", "")));
+        kha(0, "init --inventory ./hosts");
+        assertEquals(
+                pods, Definition.read(folder.resolve("cluster.yaml")).network().podSubnet());
     }
 
     @Test

@@ -96,7 +96,7 @@ public final class UnknownRead extends RuntimeException {
         return reads;
     }
 
-    /** The output of the program that failed to answer; empty if there is none. */
+    /** The output of the program that failed to answer, or why the host refuses kha; empty if there is neither. */
     public String words() {
         return words;
     }

@@ -3,6 +3,7 @@ package io.kha.testing;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Vip;
+import io.kha.internal.shell.OtherUserException;
 import io.kha.internal.simulation.base.MadeUpAddresses;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.folder.KeptFleet;
@@ -190,9 +191,19 @@ public final class SimulatedFleet implements Transport {
         }
     }
 
-    /** Simulated hosts accept any credentials. */
+    /**
+     * Simulated hosts accept any credentials, but a cloud image refuses a definition whose SSH user is root. If the definition names no user,
+     * the real transport would choose one, so that passes.
+     */
     @Override
     public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
+        var keys = locked(() -> Optional.ofNullable(addresses.get(host.address()))
+                .filter(SimulatedHost::reachable)
+                .map(it -> it.text("/root/.ssh/authorized_keys"))
+                .orElse(""));
+        if (!keys.isEmpty() && cluster.ssh(host).user().equals(Optional.of("root"))) {
+            OtherUserException.check(host.name(), keys.replace("\\\"", "\""), cluster.wording());
+        }
         return connect(host);
     }
 

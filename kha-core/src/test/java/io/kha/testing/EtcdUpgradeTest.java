@@ -102,6 +102,22 @@ class EtcdUpgradeTest {
         lab.isDone();
     }
 
+    @Test
+    void etcd374NeedsNoSnapshot() throws IOException {
+        build(_ -> {});
+        apply("3.6.14", Map.of());
+        send("3.7.3", Map.of());
+        isRefused("the etcd member's write-ahead log still has entries of etcd 3.5");
+        apply("3.7.4", Map.of());
+    }
+
+    @Test
+    void anUnknownEtcdIsAskedAboutItsFlags() throws IOException {
+        apply("3.7.4", Map.of());
+        send("3.8.0", Map.of("experimental-memory-mlock", "true"));
+        failsFirst("flag provided but not defined: -experimental-memory-mlock");
+    }
+
     private List<String> raftSnapshots() {
         return lab.plan().orThrow().steps().stream()
                 .filter(step -> step.ops().toString().contains("etcd-raft-snapshot"))
@@ -254,6 +270,18 @@ class EtcdUpgradeTest {
     }
 
     @Test
+    void theWarningOfAStackedEtcd37AsksOnlyForABackup() {
+        build(c -> c.etcd(Etcd.stacked()));
+        define(c -> c.kubernetes("1.37.1"));
+        var warning = lab.plan().problems().stream()
+                .filter(p -> p.what().contains("etcd's guide"))
+                .findFirst()
+                .orElseThrow();
+        says("kubeadm's own upgrade path", warning.what());
+        assertEquals("make a backup before the upgrade", warning.remedy());
+    }
+
+    @Test
     void aStackedEtcd37WaitsForASnapshotToo() {
         build(c -> c.etcd(Etcd.stacked()));
         EtcdClusters.in(lab.fleet).running().getFirst().cluster().v2RequestsUntil = Instant.MAX;
@@ -316,7 +344,7 @@ class EtcdUpgradeTest {
         define(c -> c.kubernetes("1.34.3"));
         isRefused("kubeadm's etcd 3.6 does not start with these flags: experimental-initial-corrupt-check, proxy");
         define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("feature-gates", "InitialCorruptCheck=false"))));
-        isRefused("add a flag of the new etcd in a later apply");
+        isRefused("add flags that only the new etcd version knows in a later apply");
 
         define(c -> c.etcd(Etcd.stacked()));
         lab.apply().orThrow();

@@ -118,7 +118,7 @@ class IdentityTest {
 
         // It has h4 too, so the hosts that h1 knows do not give it away.
         assertHas(
-                "h1: an earlier apply began to add the host to an etcd",
+                "h1: an earlier apply began to add the host to an etcd cluster",
                 site.plan(Site.cluster(1, "h1 h2 h3", "h4")).errors());
         site.apply(grown);
         assertEquals("[]", site.findings(grown));
@@ -358,7 +358,7 @@ class IdentityTest {
         site.apply(all);
         var backup = site.backup(all);
         assertHas(
-                "members that the definition lacks still run",
+                "etcd members that are not in the definition are still running",
                 site.with(kha -> kha.planRestore(one, backup)).errors());
         List.of("h2", "h3").forEach(name -> site.fleet.crash(site.fleet.host(name)));
         site.apply(kha -> kha.planRestore(one, backup));

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Somebody who does what kha's messages say, and nothing else. */
 final class Operator {
-    private static final Pattern COMMANDS = Pattern.compile("on (h\\d) run `([^`]+)`");
+    private static final Pattern COMMANDS = Pattern.compile("on (h\\d) (?:[^:`]+: )?run `([^`]+)`");
     private static final Pattern HOST = Pattern.compile("\\b(?:h|10\\.0\\.0\\.)([1-8])\\b");
     private static final int PATIENCE = 14;
 
@@ -135,7 +135,7 @@ final class Operator {
             unmounted.forEach(site::mount);
             return cluster;
         }
-        var found = saying(problems, "take the other cluster's hosts out");
+        var found = saying(problems, "remove the other cluster's hosts");
         if (found.isPresent()) {
             var masters = hostsIn(found.get().what());
             var identities = found.get().what().split("identity ");
@@ -298,7 +298,9 @@ final class Operator {
                 return cluster;
             }
             if (errors.size() == 1
-                    && errors.getFirst().what().startsWith("members that the definition lacks still run")) {
+                    && errors.getFirst()
+                            .what()
+                            .startsWith("etcd members that are not in the definition are still running")) {
                 hostsIn(errors.getFirst().what()).forEach(host -> site.fleet.crash(site.fleet.host(host.name())));
                 controller.carryOut(kha -> kha.planRestore(cluster, backup.getKey()), true);
                 return cluster;
@@ -345,7 +347,13 @@ final class Operator {
             var last = words.getLast();
             switch (words.getFirst()) {
                 case "rm" -> words.subList(2, words.size()).forEach(host::delete);
-                case "systemctl" -> host.stop(last);
+                case "systemctl" -> {
+                    if (words.contains("start")) {
+                        host.start(last.contains(".") ? last : last + ".service");
+                    } else {
+                        host.stop(last);
+                    }
+                }
                 case "docker" -> HostParts.of(host).containers.remove(last);
                 default ->
                     site.fleet.changing(() -> assertTrue(

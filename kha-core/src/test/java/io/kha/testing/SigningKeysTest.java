@@ -48,7 +48,7 @@ class SigningKeysTest {
         var lab = new Lab(cluster(SigningKey.EXPIRED));
         lab.fleet.host(NAME).write("/etc/os-release", release);
         lab.fleet.host(NAME).install("etcd", "*");
-        one(lab.plan().errors(), "programs.key expired on 2026-01-01", "v1.37/deb/Release.key");
+        one(lab.plan().errors(), "programs.apt.key expired on 2026-01-01", "v1.38/deb/Release.key");
     }
 
     @Test
@@ -58,7 +58,7 @@ class SigningKeysTest {
             kha.apply(kha.plan(lab.cluster)).orThrow();
             var plan = kha.plan(cluster(SigningKey.EXPIRED));
             assertTrue(plan.isUpToDate(), plan::diff);
-            assertTrue(plan.problems().toString().contains("programs.key expired"), plan::diff);
+            assertTrue(plan.problems().toString().contains("programs.apt.key expired"), plan::diff);
         }
     }
 
@@ -67,22 +67,22 @@ class SigningKeysTest {
         var lab = new Lab(cluster(SigningKey.EXPIRED));
         lab.fleet.host(NAME).write("/etc/os-release", ROCKY.replace("10.0", "9.6"));
         lab.fleet.host(NAME).install("etcd", "*");
-        one(problems(lab), "programs.key expired on 2026-01-01");
+        one(problems(lab), "programs.apt.key expired on 2026-01-01");
         assertEquals(List.of(), lab.plan().errors());
     }
 
     @Test
     void aRunningClusterIsWarnedKeptAndGivenTheRenewedKey() {
         var lab = new Lab(cluster(SigningKey.EXPIRING));
-        one(problems(lab), "programs.key expires on 2026-02-01");
+        one(problems(lab), "programs.apt.key expires on 2026-02-01");
         lab.apply().orThrow();
-        one(lab.findings(CHECK), "WARNING", "programs.key expires on 2026-02-01");
+        one(lab.findings(CHECK), "WARNING", "programs.apt.key expires on 2026-02-01");
 
         lab.fleet.advance(Duration.ofDays(20));
         assertTrue(lab.plan().isUpToDate(), "no package is needed");
-        one(problems(lab), "programs.key expired on 2026-02-01");
+        one(problems(lab), "programs.apt.key expired on 2026-02-01");
         var upgrade = new Lab(lab.cluster.with(c -> c.kubernetes("1.36.3")), lab.fleet);
-        assertTrue(upgrade.plan().errors().toString().contains("programs.key expired"));
+        assertTrue(upgrade.plan().errors().toString().contains("programs.apt.key expired"));
 
         var renewed = new Lab(cluster(SigningKey.RENEWED), lab.fleet);
         one(renewed.findings(CHECK), NAME, "/etc/apt/keyrings/kha-kubernetes.asc expired", "apply a plan");

@@ -74,6 +74,12 @@ class WalkTest {
 
     @Test
     @TakesTurns
+    void theSameWhereOnlyALeavingMasterWithAStoppedKubeletHasTheData() {
+        assertEquals("", walk(80, ""));
+    }
+
+    @Test
+    @TakesTurns
     void theSameInACloud() {
         assertEquals("", walk(InACloud.FIRST_SEED, ""));
     }

@@ -14,8 +14,6 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Secret;
 import io.kha.Wording;
-import io.kha.internal.render.Flannel;
-import io.kha.internal.render.KubeRouter;
 import io.kha.k8s.KubernetesApi;
 import io.kha.step.Recipe;
 import io.kha.testing.Program;
@@ -61,7 +59,7 @@ class ReadmeTest {
         // spotless:off
         // tag::readme[]
         var cluster = Cluster.of("prod", c -> c
-          .kubernetes("1.36.8")
+          .kubernetes("1.37.4")
           .masters("10.0.0.11", "10.0.0.12", "10.0.0.13")
           .workers("10.0.0.21", "10.0.0.22")
           .endpoint(Endpoint.nodeProxy())
@@ -281,14 +279,6 @@ class ReadmeTest {
         assertEquals(version("junit-bom", pom), version("junit-jupiter", shown));
         for (var plugin : List.of("maven-compiler-plugin", "maven-surefire-plugin")) {
             assertEquals(version(plugin, pom), version(plugin, shown), plugin);
-        }
-    }
-
-    @Test
-    void images_areThoseOfFlannel() throws IOException {
-        var page = Files.readString(Path.of("../docs/guides/build/downloads.md"));
-        for (var image : List.of(Flannel.image(TWO), Flannel.pluginImage(TWO), KubeRouter.IMAGE)) {
-            assertTrue(page.contains("`" + image + "`"), image);
         }
     }
 

@@ -109,7 +109,7 @@ final class ConfigReader {
             known.addAll(names);
         } else if (keyword.equals("include")) {
             if (depth == DEEPEST) {
-                throw line.refused("the files include each other in a circle");
+                throw line.refused("the files include each other in a cycle");
             }
             for (var word : words) {
                 files(word, place).forEach(other -> line.included().add(read(other, depth + 1)));

@@ -37,7 +37,7 @@ interface HostPattern {
         byte[] salt = Encoded.bytes(parts[2]);
         byte[] hash = Encoded.bytes(parts[3]);
         if (salt.length != 20 || hash.length != 20) {
-            throw new IllegalArgumentException("salt and hash of a hashed host have 20 bytes each");
+            throw new IllegalArgumentException("the salt and the hash of a hashed host name must have 20 bytes each");
         }
         return names -> Arrays.stream(names).anyMatch(name -> MessageDigest.isEqual(hash, hashed(name, salt)));
     }

@@ -3,6 +3,7 @@ package io.kha.ssh;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.shell.OtherUserException;
 import io.kha.internal.shell.Words;
 import io.kha.internal.util.Diagnostics;
 import io.kha.transport.TransportException;
@@ -61,6 +62,9 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
                 if (System.nanoTime() - deadline > 0) {
                     return new SshRun(
                             process, arguments, false, read(log) + "\nno login within " + limit.toSeconds() + " s");
+                }
+                if (!program.multiplexes && OtherUserException.isIn(read(log))) {
+                    break; // the login has succeeded, and the next command reports the request
                 }
                 if (i % POLLS_A_SECOND == 0) {
                     program.track(process);

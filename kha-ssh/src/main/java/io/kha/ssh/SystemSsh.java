@@ -1,6 +1,7 @@
 package io.kha.ssh;
 
 import io.kha.Host;
+import io.kha.internal.shell.OtherUserException;
 import io.kha.internal.shell.ShellConnection;
 import io.kha.transport.CommandTransport;
 import io.kha.transport.Connection;
@@ -42,6 +43,8 @@ final class SystemSsh {
                     (ShellConnection) through(master, all.program, login).connect(host);
             var shell = connection.overSshd(login.elevation().in(login.wording)).handingOn(handover);
             return new MasterConnection(shell, all.program, master.arguments(), new Use()::close);
+        } catch (OtherUserException e) {
+            throw e.in(login.wording);
         } catch (IllegalArgumentException | IOException e) {
             throw refused(host, e);
         }

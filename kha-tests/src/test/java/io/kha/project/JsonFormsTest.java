@@ -45,6 +45,8 @@ import io.kha.Secret;
 import io.kha.UnfinishedWork;
 import io.kha.Version;
 import io.kha.examples.Simulated;
+import io.kha.fixtures.Manual;
+import io.kha.fixtures.Plans;
 import io.kha.internal.bundle.Index;
 import io.kha.step.Recipe;
 import io.kha.testing.Fault;
@@ -56,7 +58,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,6 +66,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +82,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.ObjectMapper;
 
-/** Holds docs/reference/json.md against every type that a call can give, as toJson() and both Jacksons write it. */
+/** Checks every type that a call can give, as toJson() and both Jacksons write it. Writes the manual's list of keys with -Dkha.schema=write. */
 class JsonFormsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSWORD = "swordfish";
@@ -117,6 +119,9 @@ class JsonFormsTest {
             kha.apply(kha.planRestore(cluster, backup)).orThrow();
             all.add(kha.snapshots(cluster));
         }
+        var byName = Definition.parse(DEFINITION.replace("10.0.0.11", "m1.example.org"));
+        var empty = Plans.of(cluster, List.of(), List.of(), 0, List.of()).toJson();
+        all.add(Plan.read(byName, empty.replaceFirst("\\{", "{\"addresses\": {\"m1.example.org\": \"10.0.0.11\"},")));
         var ofDrill = Drill.class.getDeclaredMethod("of", Cluster.class, Consumer.class);
         ofDrill.setAccessible(true);
         all.add(ofDrill.invoke(null, Simulated.cluster(), (Consumer<Object>) _ -> {}));
@@ -230,42 +235,77 @@ class JsonFormsTest {
         return type.getCanonicalName().substring(type.getPackageName().length() + 1);
     }
 
-    private static List<String> words(String cell) {
-        return Pattern.compile("`(.+?)`")
-                .matcher(cell)
-                .results()
-                .map(it -> it.group(1))
-                .toList();
-    }
-
     @Test
     void thePageHasEveryResultWithItsKeys() throws Exception {
-        var rows = new TreeMap<String, String[]>();
-        Files.readAllLines(Path.of("../docs/reference/json.md")).stream()
-                .filter(line -> line.matches("\\| `[A-Z].*"))
-                .forEach(line -> rows.put(words(line).getFirst(), line.split("\\|")));
         var types = resultTypes();
-        assertEquals(new TreeSet<>(types.stream().map(JsonFormsTest::name).toList()), rows.keySet());
+        var rows = new TreeMap<String, String>();
         for (var type : types) {
             assertTrue(SAMPLES.stream().anyMatch(type::isInstance), "no sample of " + type);
             assertTrue(type.isRecord() || JsonDocument.class.isAssignableFrom(type), type + " is no JsonDocument");
+            var optional = optionalKeys(type, types);
+            var keys = commonKeys(type);
+            keys.removeAll(optional);
+            var parents = types.stream()
+                    .filter(other -> other != type && other.isAssignableFrom(type))
+                    .toList();
+            parents.forEach(parent -> keys.removeAll(commonKeys(parent)));
+            var inherited = parents.stream()
+                    .map(parent -> "those of `" + name(parent) + "`")
+                    .sorted();
+            var all = Stream.concat(inherited, keys.stream().map(key -> "`" + key + "`"));
+            rows.put(
+                    name(type),
+                    Manual.row(
+                            "`" + name(type) + "`" + kind(type),
+                            all.collect(Collectors.joining(", ")),
+                            Manual.code(optional)));
         }
-        for (var sample : SAMPLES) {
-            var json = JSON.valueToTree(sample);
-            var written = new TreeSet<String>();
-            json.propertyNames().forEach(written::add);
-            var documented = new TreeSet<String>();
-            types.stream().filter(type -> type.isInstance(sample)).forEach(type -> {
-                documented.addAll(words(rows.get(name(type))[2]));
-                written.removeAll(words(rows.get(name(type))[3]));
-            });
-            var name = name(sample.getClass());
-            assertEquals(documented, written, name);
-            if (sample instanceof Event || sample instanceof Outcome) {
-                var kind = json.get(sample instanceof Event ? "type" : "outcome");
-                assertEquals(words(rows.get(name)[4]).getFirst(), kind.asString());
+        var table = Manual.table("document", "keys", "optional keys") + String.join("", rows.values());
+        Manual.check(getClass(), "reference/json.md", "keys", table);
+    }
+
+    private static List<String> keys(Object sample) {
+        return List.copyOf(JSON.valueToTree(sample).propertyNames());
+    }
+
+    /** The keys that all samples of a type have, in the order of the first. */
+    private static Set<String> commonKeys(Class<?> type) {
+        var all = SAMPLES.stream()
+                .filter(type::isInstance)
+                .map(JsonFormsTest::keys)
+                .toList();
+        var common = new LinkedHashSet<>(all.getFirst());
+        all.forEach(common::retainAll);
+        return common;
+    }
+
+    /** The keys that are declared as optional, and those that only some samples have. */
+    private static Set<String> optionalKeys(Class<?> type, Set<Class<?>> types) {
+        var optional = new TreeSet<String>();
+        SAMPLES.stream()
+                .filter(type::isInstance)
+                .filter(it -> types.stream()
+                        .noneMatch(other -> other != type && type.isAssignableFrom(other) && other.isInstance(it)))
+                .forEach(it -> optional.addAll(keys(it)));
+        optional.removeAll(commonKeys(type));
+        for (var method : type.getDeclaredMethods()) {
+            if (Stream.of(method.getAnnotations())
+                    .anyMatch(it -> it.annotationType().getSimpleName().equals("OptionalKey"))) {
+                var named = method.getAnnotation(JsonProperty.class);
+                optional.add(named == null || named.value().isEmpty() ? method.getName() : named.value());
             }
         }
+        return optional;
+    }
+
+    /** The value by which a script tells this event or outcome from the others. */
+    private static String kind(Class<?> type) {
+        var key = Event.class.isAssignableFrom(type) ? "type" : "outcome";
+        var json = JSON.valueToTree(
+                SAMPLES.stream().filter(type::isInstance).findFirst().orElseThrow());
+        return type.isInterface() || !json.has(key)
+                ? ""
+                : " with the " + key + " `" + json.get(key).asString() + "`";
     }
 
     @Test

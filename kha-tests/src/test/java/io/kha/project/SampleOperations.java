@@ -27,10 +27,10 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.SnapshotTimer;
-import io.kha.internal.recipe.renewal.RenewalRecipe;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.lab.UpgradeTest;
-import io.kha.step.Recipe;
 import io.kha.testing.Executed;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -43,7 +43,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -63,11 +65,17 @@ final class SampleOperations {
             "kubeadm kubelet kubectl kube-apiserver kube-controller-manager kube-scheduler kube-proxy"
                     + " flanneld etcd etcdctl etcdutl cni/bridge cni/host-local cni/loopback cni/portmap";
 
+    /** Stands for the step that writes a drill's files. */
+    static final String DRILL = "the drill";
+
     /** The titles of the steps, by id. */
     final Map<String, String> steps = new TreeMap<>();
 
-    /** The paths of the written files, each with a step that writes it. */
-    final Map<String, String> files = new TreeMap<>();
+    /** The paths of the written files, each with the steps that write it. */
+    final Map<String, Set<String>> files = new TreeMap<>();
+
+    /** Those of the files that a reset leaves on a host which has them all. */
+    final Set<String> afterReset = new TreeSet<>();
 
     private final Path folder;
     private final Cluster packaged;
@@ -99,9 +107,8 @@ final class SampleOperations {
         sample.runningCluster();
         sample.changedNetwork();
         sample.drill();
-        RenewalRecipe.of(Recipe.standard().placements(), List.of())
-                .placements()
-                .forEach(it -> sample.steps.put(it.step().id(), it.step().title()));
+        sample.adopted();
+        sample.reset();
         return sample;
     }
 
@@ -279,7 +286,33 @@ final class SampleOperations {
         fleet.log().stream()
                 .map(Executed::what)
                 .filter(what -> what.startsWith("write "))
-                .forEach(what -> files.putIfAbsent(what.split(" ", -1)[1], "the drill"));
+                .forEach(what -> written(what.split(" ", -1)[1], DRILL));
+    }
+
+    /** Only hosts that others have set up get these, and the sample has none. */
+    private void adopted() {
+        written("/etc/dnf/dnf.conf", StepId.KUBERNETES_PACKAGES.id());
+        written("/etc/yum.conf", StepId.KUBERNETES_PACKAGES.id());
+        written(Names.INSTALLERS_DROP_IN, StepId.KUBERNETES_FILES.id());
+        written("/etc/kubernetes/kha-proxy", StepId.KUBEADM_JOIN.id());
+    }
+
+    private void reset() {
+        var fleet = fleet();
+        var host = fleet.host(MASTER.name());
+        try (var kha = over(fleet)) {
+            kha.apply(kha.plan(packaged)).orThrow();
+            files.keySet().stream()
+                    .filter(path -> !path.startsWith("/var/lib/kha/")
+                            && !host.file(path).exists())
+                    .forEach(path -> host.write(path, ""));
+            kha.apply(confirmed(kha.planReset(packaged))).orThrow();
+        }
+        files.keySet().stream().filter(path -> host.file(path).exists()).forEach(afterReset::add);
+    }
+
+    private void written(String path, String step) {
+        files.computeIfAbsent(path, _ -> new TreeSet<>()).add(step);
     }
 
     private static SimulatedFleet fleet() {
@@ -308,7 +341,7 @@ final class SampleOperations {
             steps.put(step.id(), step.title());
             step.ops().stream()
                     .filter(op -> op.kind().equals("write"))
-                    .forEach(op -> files.putIfAbsent(op.with().get("path"), step.id()));
+                    .forEach(op -> written(op.with().get("path"), step.id()));
         }
         return plan;
     }

@@ -19,6 +19,7 @@ import io.kha.PlannedStep;
 import io.kha.Secret;
 import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.releases.Release;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,6 +148,16 @@ class AddonSettingsTest extends WithSnapshots {
     @Test
     @Tag("slow")
     @TakesTurns
+    void aKubernetesThatKhaDoesNotKnowJudgesAChartsPodsItself() throws IOException {
+        cluster = cluster.with(c -> c.kubernetes("1." + (Release.NEWEST + 1) + ".0"));
+        start(SimulatedFleet.of(hosts));
+        var tuned = workload("tuned", "securityContext: {sysctls: [{name: net.ipv4.tcp_next, value: \"1\"}]}");
+        Converged.to(kha, with(chart("tuned", tuned).podSecurity("baseline")));
+    }
+
+    @Test
+    @Tag("slow")
+    @TakesTurns
     void hardeningStopsAChartBeforeHelmUntilItHasPodSecurity() throws IOException {
         cluster = cluster.with(c -> c.hardening(Hardening.cis()));
         start(SimulatedFleet.of(hosts));
@@ -162,7 +173,7 @@ class AddonSettingsTest extends WithSnapshots {
         says("violates baseline", kha.plan(with(speaker)).problems());
 
         var agent = Manifests.of("agent", workload("agent", "hostPID: true")).namespace("agent");
-        says("in the namespace agent, no new pod", kha.plan(with(agent)).problems());
+        says("in the namespace agent will be rejected", kha.plan(with(agent)).problems());
         var allowed = Converged.to(kha, with(speaker.podSecurity("privileged"), agent.podSecurity("privileged")));
         assertFalse(allowed.problems().toString().contains("pod security"), allowed.problems()::toString);
         says(

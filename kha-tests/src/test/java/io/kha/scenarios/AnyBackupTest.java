@@ -560,7 +560,7 @@ class AnyBackupTest {
         for (var stage : Rotation.values()) {
             kha.apply(kha.planRotation(cluster, stage, Rotation.Key.values())).orThrow();
         }
-        says(kha.planRestore(cluster, backup).errors(), "the backup may be of another cluster");
+        says(kha.planRestore(cluster, backup).errors(), "the backup may be from another cluster");
     }
 
     @Test

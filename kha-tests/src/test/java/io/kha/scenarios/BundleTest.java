@@ -371,25 +371,40 @@ class BundleTest {
         }
     }
 
-    @Test
-    void aNetworkByNameBringsItsCharts_andTheImagesThatItsOperatorStarts() throws IOException {
-        Needs.program("skopeo");
-        var release = "github.com/projectcalico/calico/releases/download/v3.32.1/";
+    private Cluster withCalico(String version) throws IOException {
+        var release = "github.com/projectcalico/calico/releases/download/v" + version + "/";
         var sums = new StringBuilder();
         for (var name : List.of("tigera-operator", "crd.projectcalico.org.v1")) {
             var chart = ReleaseSite.archive(name + "/", ("name: " + name).getBytes(UTF_8), "Chart.yaml");
-            site.others.put(release + name + "-v3.32.1.tgz", chart);
-            sums.append(Content.of(Secret.of(chart)).sha256() + "  " + name + "-v3.32.1.tgz\n");
+            var file = name + "-v" + version + ".tgz";
+            site.others.put(release + file, chart);
+            sums.append(Content.of(Secret.of(chart)).sha256() + "  " + file + "\n");
         }
         site.others.put(release + "SHA256SUMS", sums.toString().getBytes(UTF_8));
-        var calico = Cni.calico("10.244.0.0/16", "3.32.1")
+        var calico = Cni.calico("10.244.0.0/16", version)
                 .chart(c -> c.values(Map.of("installation", Map.of("registry", registry.name()))));
-        var cluster = cluster("1.33.90").with(c -> c.network(calico));
+        return cluster("1.33.90").with(c -> c.network(calico));
+    }
+
+    @Test
+    void theImagesOfAnUnknownCalicoAreLeftToTheUser() throws IOException {
+        var cluster = withCalico("3.99.0");
+        var bundle = Bundle.write(cluster, file(cluster), o -> o.helm(helm).withoutImage(image("k8s/*")));
+        assertFalse(bundle.toString().contains(image("calico/")), bundle::toString);
+        assertEquals(1, bundle.warnings().size(), bundle::toString);
+        assertTrue(bundle.toString().contains("Calico's operator starts are not known"), bundle::toString);
+    }
+
+    @Test
+    void aNetworkByNameBringsItsCharts_andTheImagesThatItsOperatorStarts() throws IOException {
+        Needs.program("skopeo");
+        var cluster = withCalico("3.32.1");
         var bundle = Bundle.write(
                 cluster,
                 file(cluster),
                 o -> o.helm(helm).withoutImage(image("k8s/*"), image("calico/w*"), image("calico/c*")));
         assertTrue(bundle.toString().contains(image("calico/node:v3.32.1")), bundle::toString);
+        assertEquals(List.of(), bundle.warnings());
         close();
 
         var fleet = SimulatedFleet.of(cluster);

@@ -6,6 +6,7 @@ import static io.kha.fixtures.Texts.says;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.ContainerRuntime;
 import io.kha.Endpoint;
@@ -134,7 +135,11 @@ class ClonedHostsTest extends WithSeededHosts {
         says(kha.plan(next).errors(), "the host is a clone of the etcd member m2", "planHostReset(cluster, \"m3\")");
 
         var files = fleet.host("m2").snapshot();
-        kha.apply(confirmed(kha.planHostReset(next, "m3"))).orThrow();
+        fleet.forget();
+        var reset = kha.planHostReset(next, "m3");
+        var rounds = fleet.executions();
+        assertTrue(rounds.get("m2") <= 2 && rounds.get("m3") <= 2, rounds::toString);
+        kha.apply(confirmed(reset)).orThrow();
         assertEquals(without(files), without(fleet.host("m2").snapshot()));
         assertFalse(fleet.host("m3").file("/var/lib/etcd/member").exists());
     }

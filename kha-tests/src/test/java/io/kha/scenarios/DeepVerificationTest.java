@@ -201,7 +201,7 @@ class DeepVerificationTest {
     @Test
     void withoutAnApiNothingIsTried() {
         fleet.crash(fleet.host("m1"));
-        says("the checks with pods could not be made", kha.verifyDeeply(cluster));
+        says("the checks that need test pods could not run", kha.verifyDeeply(cluster));
     }
 
     private static boolean deletes(Point point) {

@@ -239,7 +239,7 @@ class DefinedFilesTest {
         assertEquals(
                 List.of(
                         manifest + " is edited: --oidc-client-id was removed by hand",
-                        RESOLVER + " has another content, mode or owner than defined",
+                        RESOLVER + " differs from the definition in its content, mode or owner",
                         "kube-apiserver is not started with the definition's configuration files and the flags that point to them",
                         "the manifest of kube-apiserver was not written with the definition's patches"),
                 kha.verify(FULL).findings().stream().map(Diagnostic::what).toList());
@@ -256,7 +256,7 @@ class DefinedFilesTest {
         var master = running(FULL);
         master.write(RESOLVER, master.text(RESOLVER).replace("\n", "\r\n"));
         assertEquals(
-                List.of(RESOLVER + " has CRLF line endings instead of LF, and is otherwise as defined"),
+                List.of(RESOLVER + " differs from the definition only in its CRLF line endings"),
                 kha.verify(FULL).findings().stream().map(Diagnostic::what).toList());
     }
 

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,14 @@ class DrillTest {
         assertTrue(report.passed(), report::toString);
         assertEquals(drill.parts(), report.acts().stream().map(DrillAct::part).toList());
         assertEquals(0, report.lostWrites());
-        assertTrue(report.toHtml().contains("Drill of prod (simulated)"));
+        var page = report.toHtml();
+        assertTrue(page.contains("Drill of prod (simulated)"));
+        assertEquals(
+                report.acts().stream().mapToLong(act -> act.failovers().size()).sum(),
+                Pattern.compile("class=\"stop\"[^>]*><title>stopped on")
+                        .matcher(page)
+                        .results()
+                        .count());
         assertTrue(report.writes() >= 100, report::toString);
         assertTrue(kha.plan(cluster).isEmpty());
         assertTrue(report.toString().lines().allMatch(line -> line.length() <= 80), report::toString);

@@ -445,7 +445,7 @@ class DuringRotationTest {
         rotateFrom(Rotation.DISTRUST_OLD);
         var again = kha.planRotation(cluster, Rotation.DISTRUST_OLD);
         assertEquals(List.of(), again.steps());
-        assertTrue(again.problems().toString().contains("no key is dropped"), again::diff);
+        assertTrue(again.problems().toString().contains("no old key is revoked"), again::diff);
         apply(again).orThrow();
     }
 
@@ -518,7 +518,7 @@ class DuringRotationTest {
         replaceFirstMaster();
         cluster = cluster.with(c -> c.workers(w2).leaving(List.of(m1, w1)));
         assertInstanceOf(Outcome.Postponed.class, apply(kha.plan(cluster)));
-        advises(stage(Rotation.ISSUE_NEW).errors(), APPLY + ", with [" + w1 + "] back in the cluster");
+        advises(stage(Rotation.ISSUE_NEW).errors(), APPLY + ", but define [" + w1 + "] as nodes again");
 
         cluster = cluster.with(c -> c.workers(w1, w2).leaving(List.of(m1)));
         assertInstanceOf(Outcome.Postponed.class, apply(kha.plan(cluster)));

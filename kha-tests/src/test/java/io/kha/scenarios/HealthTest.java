@@ -21,6 +21,8 @@ import io.kha.Metrics;
 import io.kha.Report;
 import io.kha.SnapshotTimer;
 import io.kha.fixtures.TakesTurns;
+import io.kha.testing.Fault;
+import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
@@ -129,6 +131,18 @@ class HealthTest {
         says(kha.verify(INIT), "API DOWN: etcd has no quorum");
     }
 
+    @Test
+    void etcdHostsThatOnlyKhaCannotReach_haveNotFailed() {
+        var external = INIT.with(c -> c.masters(hosts(1)).etcd(Etcd.external().members(hosts(2, 3, 5))));
+        given(Built.fleet(external, HOSTS));
+        var members = List.of("h2", "h3", "h5");
+        fleet.failAlways(at -> at.kind() == Point.Kind.CONNECT && members.contains(at.host()), Fault.silence());
+        says(
+                kha.status(external).health(),
+                "state UNKNOWN",
+                "0 of 3 etcd members are known to work; kha could not check h2, h3, h5");
+    }
+
     private void probesGive(CommandAnswer given, Predicate<String> hosts, String... others) {
         var probes = Stream.concat(Stream.of("etcd-health"), Stream.of(others)).toList();
         kha.close();
@@ -150,7 +164,7 @@ class HealthTest {
         assertFalse(kha.verify(two).healthy());
         var drill = kha.drill(two, d -> d.parts(Drill.SCHEDULER));
         var why = "etcd has 2 members, and would lose its quorum";
-        says(drill, "Skipped etcd: " + why);
+        says(drill, "Skipped the etcd test: " + why);
         var report = kha.run(drill).orThrow();
         Stream.of(report.toString(), report.toJson(), report.toHtml())
                 .forEach(text -> says(text, why, "it was not chosen", "DEGRADED"));
@@ -247,7 +261,8 @@ class HealthTest {
     void anEndpointThatIsNotDefinedPromisesNoTolerance() {
         var health = kha.status(INIT.with(c -> c.endpoint(Endpoint.vip("10.0.0.80"))))
                 .health();
-        assertTrue(health.toString().contains("the endpoint in use may have no spare"), health::toString);
+        assertTrue(
+                health.toString().contains("the endpoint in use may be a single point of failure"), health::toString);
     }
 
     @Test

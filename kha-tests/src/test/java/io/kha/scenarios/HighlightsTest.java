@@ -148,7 +148,7 @@ class HighlightsTest {
 
     private static String data(Plan plan) {
         return Plan.read(plan.cluster(), plan.toJson()).highlights().stream()
-                .filter(it -> !it.action().isEmpty())
+                .filter(it -> !it.action().isEmpty() && !it.kind().equals(Highlight.ALSO))
                 .map(it -> (it.action() + " " + it.components() + " " + it.hosts() + "\n").replace("ip-10-0-0-", ""))
                 .collect(Collectors.joining());
     }

@@ -185,7 +185,7 @@ class HistoryTest extends WithSeededHosts {
         fleet.failAlways(point -> HistoryWrites.is(point.op()), Fault.exit(1, "no room"));
         var events = new ArrayList<Event>();
         kha.apply(plan, events::add).orThrow();
-        assertTrue(events.toString().contains("not recorded"), events::toString);
+        assertTrue(events.toString().contains("could not be fully written"), events::toString);
         fleet.clearFailures();
         fleet.forget();
         kha.apply(plan).orThrow();
@@ -275,7 +275,7 @@ class HistoryTest extends WithSeededHosts {
         var revision = kha.history(m1).getFirst();
         assertEquals(
                 Map.of(
-                        "addons.install[0].manifests", "the file or folder map.yaml",
+                        "addons.install[0].manifests", "the file or directory map.yaml",
                         "system.files./etc/motd", "the file motd",
                         "system.files./etc/token.secret", "the file token"),
                 revision.needs());
@@ -319,7 +319,9 @@ class HistoryTest extends WithSeededHosts {
 
         apply(Definition.parse(text.formatted("{secret: " + file + "}")));
         var warnings = kha.adopt(m1).warnings().toString();
-        assertTrue(warnings.contains("this definition is read from the hosts"), warnings);
+        assertTrue(
+                warnings.contains("this definition was read from the hosts instead of the cluster's history"),
+                warnings);
     }
 
     @Test

@@ -10,11 +10,13 @@ import io.kha.Absent;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.ErrorCode;
 import io.kha.Etcd;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
+import io.kha.Plan;
 import io.kha.fixtures.TakesTurns;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
@@ -106,6 +108,19 @@ class KuredTest {
         assertTrue(locks.size() >= 7, locks::toString);
         locks.forEach(lock -> assertEquals("kha", lock.text("nodeID")));
         assertEquals(Doc.NOTHING, lock());
+    }
+
+    @Test
+    void aPlanThatWasSavedWithoutKuredDoesNotTakeItsLock() {
+        try (var kha = Built.kha(fleet)) {
+            var saved = Plan.read(RESTARTED, kha.plan(RESTARTED).toJson());
+            install("kured", "");
+            fleet.forget();
+            var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(saved));
+            assertEquals(ErrorCode.STALE_PLAN, failed.code());
+            assertEquals(List.of(), fleet.log());
+            kha.apply(Plan.read(RESTARTED, kha.plan(RESTARTED).toJson())).orThrow();
+        }
     }
 
     @Test

@@ -47,7 +47,7 @@ class LostQuorumTest extends WithSnapshots {
         var cause = found(("etcd/health" + lost).split(",")).getFirst();
         says("etcd has no quorum", cause.what());
         says("ip-10-0-0-1, ip-10-0-0-2", cause.what());
-        says("no master has an apiserver that answers; so these checks could not be made: api/endpoint", cause.what());
+        says("no master has an apiserver that answers; so these checks could not run: api/endpoint", cause.what());
         says("apply a plan", cause.remedy());
 
         host(1).stop("kha-keepalived.service");
@@ -76,7 +76,7 @@ class LostQuorumTest extends WithSnapshots {
         says("on ip-10-0-0-1, ip-10-0-0-2 the host has no etcd data", cause.what());
         says("not healthy on ip-10-0-0-3", cause.what());
         says("no master has an apiserver that answers", cause.what());
-        says("on ip-10-0-0-1, ip-10-0-0-2: if a disk belongs there, mount it", cause.remedy());
+        says("on ip-10-0-0-1, ip-10-0-0-2: if etcd has a separate disk for that directory, mount it", cause.remedy());
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import io.kha.Diagnostic;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Hardening;
+import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Loss;
@@ -182,7 +183,10 @@ class NodesKeptTest {
                         "empty-dir default/LogDaemonSet/agent"),
                 lost(kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))))));
         var plan = kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))));
-        var ends = plan.highlights().getLast();
+        var ends = plan.highlights().stream()
+                .filter(it -> it.kind().equals(Highlight.EFFECT))
+                .toList()
+                .getLast();
         assertEquals("end pods", ends.subject());
         assertEquals(List.of(W1.name()), ends.hosts());
         var summary = plan.summary();
@@ -258,8 +262,8 @@ class NodesKeptTest {
         assertEquals(List.of(), plan.errors());
         return plan.problems().stream()
                 .map(Diagnostic::what)
-                .filter(what -> what.startsWith("in the namespace"))
-                .map(what -> what.replaceFirst("in the namespace (\\S+),.*: ", "$1 "))
+                .filter(what -> what.startsWith("new pods of some workloads"))
+                .map(what -> what.replaceFirst(".* in the namespace (\\S+) .*: ", "$1 "))
                 .toList();
     }
 

@@ -64,7 +64,7 @@ class OtherNetworksTest extends WithSeededHosts {
     @Test
     void aFreshHostWithAnotherNetworksFileIsRefused() {
         var cilium = Cni.chart(PODS, agent("cilium"));
-        fleet.host("w1").write(CNI + "87-podman-bridge.conflist", "{}");
+        fleet.host("w1").write(CNI + "99-loopback.conf", "{}");
         fleet.host("w1").write(CNI + "05-cilium.conflist", "{}");
         isRefused(planWith(c -> c.network(CALICO)), "`rm " + CNI + "05-cilium.conflist`");
         passes(planWith(c -> c.network(cilium).addons(helm())));
@@ -72,6 +72,20 @@ class OtherNetworksTest extends WithSeededHosts {
 
         fleet.host("w1").write(CNI + "10-weave.conflist", "{}");
         isRefused(planWith(c -> c.network(cilium).addons(helm())), "`rm " + CNI + "10-weave.conflist`");
+    }
+
+    @Test
+    void podmansFileIsRefusedIfPodsCanComeBeforeTheNetworksOwn() {
+        var podman = CNI + "87-podman-bridge.conflist";
+        fleet.hosts().forEach(host -> host.write(podman, "{}"));
+        isRefused(planWith(c -> c.network(Cni.flannel(PODS))), "`rm " + podman + "`");
+        passes(planWith(c -> c.network(Cni.bridge(PODS))));
+
+        fleet.hosts().forEach(host -> host.delete(podman));
+        running(_ -> {});
+        fleet.hosts().forEach(host -> host.write(podman, "{}"));
+        passes(kha.plan(cluster));
+        isRefused(planWith(c -> c.workers(w1, m2)), "`rm " + podman + "`");
     }
 
     @Test
@@ -135,9 +149,9 @@ class OtherNetworksTest extends WithSeededHosts {
     @Test
     void verifyAsksForANetworkOnlyIfTheDefinitionHasNone() {
         running(c -> c.network(Cni.none(PODS)));
-        assertTrue(kha.verify(cluster).findings().toString().contains("the definition brings none"));
+        assertTrue(kha.verify(cluster).findings().toString().contains("the definition has none"));
         var findings =
                 kha.verify(cluster.with(c -> c.network(CALICO))).findings().toString();
-        assertTrue(findings.contains("network not ready") && !findings.contains("brings none"), findings);
+        assertTrue(findings.contains("network not ready") && !findings.contains("the definition has none"), findings);
     }
 }

@@ -1,27 +1,36 @@
 package io.kha.scenarios;
 
 import static io.kha.fixtures.Plans.confirmed;
+import static io.kha.fixtures.Texts.lacks;
+import static io.kha.fixtures.Texts.says;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Absent;
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Diagnostic;
+import io.kha.Host;
 import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Programs;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.fixtures.TakesTurns;
 import io.kha.testing.Executed;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
+import io.kha.transport.Connection;
+import io.kha.transport.ForwardingTransport;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The tutorial's cluster on the machines that installers and cloud images leave. */
@@ -85,10 +94,6 @@ class PortraitsTest {
         return host.text("/proc/swaps").lines().count() > 1;
     }
 
-    private static void says(Object problems, String words) {
-        assertTrue(problems.toString().contains(words), problems::toString);
-    }
-
     /** Every host has a disk of so many GiB, of which so many MiB are free, for the folders that begin with a path. */
     private void disk(String mount, int gib, int freeMib) {
         fleet.program(
@@ -120,6 +125,53 @@ class PortraitsTest {
         kha.apply(plan).orThrow();
         isDoneAfterABoot();
         assertFalse(swaps(worker));
+    }
+
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @CsvSource({"ubuntu-24.04,ubuntu", "debian-13,debian", "rocky-10,rocky", "amazon-2023,ec2-user"})
+    void aCloudImageAsksForItsUser(String image, String user) {
+        fresh(SMALL.with(c -> c.ssh(s -> s.user("root"))), image + "-cloud");
+        var remedy = ".ssh(s -> s.user(\"" + user + "\"))";
+        var errors = kha.plan(cluster).errors();
+        assertEquals(
+                List.of(master.name(), worker.name()),
+                errors.stream().map(Diagnostic::where).toList());
+        errors.forEach(it -> says(it.remedy(), remedy));
+        says(kha.checkHosts(cluster), remedy);
+        says(kha.verify(cluster), remedy);
+        var access = assertThrows(KhaException.class, () -> kha.access(cluster));
+        says(access.diagnostics(), remedy);
+        lacks(access + " " + access.diagnostics(), "answer", "reachable");
+        lacks(assertThrows(KhaException.class, () -> kha.snapshots(cluster)), "answer", "reachable");
+        var asRoot = new ForwardingTransport(fleet) {
+            @Override
+            public Connection connect(Host host, Cluster of) throws InterruptedException {
+                return super.connect(host, cluster);
+            }
+        };
+        try (var other = Kha.over(asRoot)) {
+            var adoption = assertThrows(
+                    KhaException.class, () -> other.adopt(cluster.masters().getFirst()));
+            says(adoption.diagnostics(), "asks for the SSH user " + user, remedy);
+            lacks(adoption + " " + adoption.diagnostics(), "answer");
+        }
+
+        assertEquals(List.of(), kha.plan(SMALL).errors(), "a program may give its user to the transport");
+        assertEquals(
+                List.of(), kha.plan(cluster.with(c -> c.ssh(s -> s.user(user)))).errors());
+        fleet.hosts().forEach(host -> host.delete("/root/.ssh/authorized_keys"));
+        assertEquals(List.of(), kha.plan(cluster).errors());
+    }
+
+    @Test
+    void aMasterThatRefusesTheLogin_isTheOnlyError() {
+        fresh(SMALL.with(c -> c.ssh(s -> s.user("root"))), "debian-13-cloud");
+        worker.delete("/root/.ssh/authorized_keys");
+        var errors = kha.plan(cluster).errors();
+        assertEquals(
+                List.of(master.name()), errors.stream().map(Diagnostic::where).toList(), errors::toString);
+        says(kha.plan(cluster, Absent.hosts(master.name())).errors(), "first fix the SSH login");
     }
 
     @Test
@@ -230,6 +282,21 @@ class PortraitsTest {
         assertEquals("0", worker.sysctl(restriction), "the kernel still has the old profile");
         isDoneAfterABoot();
         assertEquals("1", worker.sysctl(restriction));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.2.2-0ubuntu1, 0", "2.3.8-0ubuntu1, 1"})
+    void aContainerdThatAptIsToInstallDecidesAboutAppArmor(String offered, String restricted) {
+        fresh(
+                SMALL.with(c -> c.programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))),
+                "ubuntu-26.04-cloud");
+        var programs = List.of("/usr/bin/containerd", "/usr/bin/ctr");
+        fleet.repository("containerd", offered, programs, "containerd.service", programs.getFirst());
+        assertEquals(
+                restricted.equals("0"), kha.plan(cluster).problems().toString().contains("kha lifts AppArmor"));
+        apply();
+        assertEquals(restricted, worker.sysctl("kernel.apparmor_restrict_unprivileged_unconfined"));
+        isDoneAfterABoot();
     }
 
     @Test

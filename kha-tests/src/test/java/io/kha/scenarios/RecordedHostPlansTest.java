@@ -107,7 +107,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
         problems(
                 "several at once",
                 planWith(c -> c.masters(m1, m2, m3)
-                        .kubernetes("1.38.0")
+                        .kubernetes("1.39.0")
                         .programs(Programs.apt(
                                 a -> a.uri("https://packages.example.org/k8s").key(key)))
                         .downloads(d -> d.version("containerd", "2.3.90"))

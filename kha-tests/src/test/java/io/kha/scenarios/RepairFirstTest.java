@@ -351,12 +351,15 @@ class RepairFirstTest {
     void aWorkerWaitsOnlyForTheRuntimeOfMasters(String packaged, boolean held, String order) {
         on(SimulatedFleet.of(List.of(hosts("m1 w1 w2"))));
         var binary = "/usr/bin/containerd";
-        fleet.repository("containerd", "1.7.24-1", List.of(binary), "containerd.service", binary);
+        fleet.repository("containerd", "1.4.13-1", List.of(binary), "containerd.service", binary);
         Stream.of(hosts(packaged)).forEach(host -> fleet.host(host.name()).install("containerd", "*"));
-        var small = NEW.with(c -> c.masters(hosts("m1")).workers(hosts("w1")).maintenance(m -> m.holdWorkers(held)));
+        var small = NEW.with(c -> c.kubernetes("1.25.16")
+                .masters(hosts("m1"))
+                .workers(hosts("w1"))
+                .maintenance(m -> m.holdWorkers(held)));
         kha.apply(kha.plan(small)).orThrow();
         fleet.forget();
-        var wanted = small.with(c -> c.kubernetes("1.38.0").workers(hosts("w1 w2")));
+        var wanted = small.with(c -> c.kubernetes("1.26.15").workers(hosts("w1 w2"))); // which needs containerd 1.6
         assertEquals(
                 order,
                 kha.plan(wanted).steps().stream()
@@ -364,13 +367,13 @@ class RepairFirstTest {
                         .map(PlannedStep::host)
                         .collect(Collectors.joining(" ")));
         failsAt(wanted, "w1", "script drain");
-        says(node("w2"), "v1.38.0");
+        says(node("w2"), "v1.26.15");
         says(
                 kha.plan(wanted.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60)))))
                         .errors(),
-                "before the node has the runtime");
+                "before the node has the container runtime");
         Converged.to(kha, wanted);
-        says(node("w1"), "containerd://2.");
+        says(node("w1"), "containerd://1.7");
     }
 
     @ParameterizedTest

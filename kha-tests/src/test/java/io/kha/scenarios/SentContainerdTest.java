@@ -12,7 +12,6 @@ import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.HttpProxy;
 import io.kha.Plan;
-import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.fixtures.TakesTurns;
 import io.kha.internal.simulation.host.HostParts;
@@ -45,7 +44,7 @@ class SentContainerdTest extends WithSnapshots {
         host(DEBIAN).write("/etc/os-release", "ID=debian\nVERSION_ID=\"11\"\n");
         host(ROCKY).write("/etc/os-release", "ID=\"rocky\"\nID_LIKE=\"rhel centos fedora\"\nVERSION_ID=\"9.6\"\n");
         host(ROCKY).machine("aarch64");
-        fleet.repository("containerd", "1.7.24-1", List.of("/usr/bin/containerd"), UNIT, "/usr/bin/containerd");
+        fleet.repository("containerd", "1.5.13-1", List.of("/usr/bin/containerd"), UNIT, "/usr/bin/containerd");
         host(PACKAGED).install("containerd", "*");
     }
 
@@ -81,7 +80,7 @@ class SentContainerdTest extends WithSnapshots {
     @TakesTurns
     void fromTheBringUpThroughAnUpgradeToTheReset() {
         startOnThreeKindsOfHosts();
-        cluster = sixLines("1.37.1", 2)
+        cluster = sixLines("1.25.16", 2)
                 .with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
                         .images(i -> i.mirror("docker.io", "https://mirror.example.org")
                                 .login("registry.example.org", "kha", Secret.of("the-password"))));
@@ -89,7 +88,7 @@ class SentContainerdTest extends WithSnapshots {
         var built = stumbleTo(with("2.2.1"));
         assertEquals(List.of(DEBIAN, ROCKY), hostsOf(built, "runtime/programs"));
         assertEquals(PROGRAM + " 2.2.1", runs(ROCKY));
-        assertEquals("/usr/bin/containerd 1.7.24", runs(PACKAGED));
+        assertEquals("/usr/bin/containerd 1.5.13", runs(PACKAGED));
         assertFalse(host(DEBIAN).installed("containerd").installed());
         assertEquals(List.of(), host(ROCKY).below("/etc/yum.repos.d"));
         var configuration = host(DEBIAN).text("/etc/containerd/config.toml");
@@ -102,8 +101,8 @@ class SentContainerdTest extends WithSnapshots {
         assertTrue(kha.plan(cluster).isUpToDate());
         assertEquals(1, fleet.executions().get(hosts.get(DEBIAN).name()));
 
-        // Only a worker's package is too old for the new kubeadm, so all change in the kubelet's drain.
-        var upgrade = stumbleTo(with("2.3.1").with(c -> c.kubernetes("1.38.0")));
+        // Only a worker's package is too old for the new kubelet, so all change in the kubelet's drain.
+        var upgrade = stumbleTo(with("2.3.1").with(c -> c.kubernetes("1.26.15")));
         assertEquals(List.of(), hostsOf(upgrade, "runtime/programs"));
         assertEquals(List.of(), hostsOf(upgrade, "upgrade/containerd"));
         List.of(DEBIAN, ROCKY, PACKAGED).forEach(index -> assertEquals(PROGRAM + " 2.3.1", runs(index)));
@@ -128,20 +127,6 @@ class SentContainerdTest extends WithSnapshots {
         var again = kha.plan(cluster);
         assertEquals(List.of(), again.errors());
         assertEquals(List.of(), hostsOf(again, "runtime/programs"));
-    }
-
-    @Tag("slow")
-    @Test
-    void aHeldWorkerNeedsAContainerdThatTellsItsDriver() {
-        start(SimulatedFleet.of(hosts));
-        fleet.repository("containerd", "1.7.24-1", List.of("/usr/bin/containerd"), UNIT, "/usr/bin/containerd");
-        cluster = sixLines("1.37.1", 1)
-                .with(c -> c.maintenance(m -> m.holdWorkers(true))
-                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-        apply(kha.plan(cluster));
-        says(
-                hosts.get(1).name() + ": containerd is older than 2.0",
-                kha.plan(cluster.with(c -> c.kubernetes("1.38.0"))).errors());
     }
 
     @Test
@@ -235,6 +220,7 @@ class SentContainerdTest extends WithSnapshots {
                 List.of(hosts.get(1).name()),
                 errors.stream().map(Diagnostic::where).toList());
         says("set .downloads(d -> d.version(\"runc\", \"1.5.4\"))", errors);
+        says("runc 1.3.7 starts no container", kha.plan(withRunc("1.3.7")).errors());
     }
 
     @Test

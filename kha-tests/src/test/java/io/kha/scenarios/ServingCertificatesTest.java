@@ -151,7 +151,10 @@ class ServingCertificatesTest {
     void nodesThatWouldGetNoCertificateAreNamed() {
         var cluster = signed(small(false), true);
         says(kha.plan(cluster.with(c -> c.workers(List.of()))).errors(), "neither masters nor workers", WORKER.name());
-        says(kha.plan(cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81")))).errors(), "also has another endpoint");
+        says(
+                kha.plan(cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81"))))
+                        .errors(),
+                "also changes the API endpoint");
         says(assertThrows(KhaException.class, () -> kha.joinCommand(cluster, Duration.ofHours(1))), "would have none");
         on(WORKER).moveTo("10.0.0.44");
         says(

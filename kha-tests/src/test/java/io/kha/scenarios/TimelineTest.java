@@ -58,7 +58,8 @@ class TimelineTest {
                 "Apply to prod",
                 "on 2 hosts and the API",
                 ">ip-10-0-0-11<",
-                "<td>kubeadm/init</td>",
+                "<td>the first control plane node is initialized</td>",
+                "<title>the first control plane node is initialized (kubeadm/init): ",
                 "class=\"chain\"",
                 "class=\"rest\"")) {
             assertTrue(page.contains(part), () -> part + "\n" + page);
@@ -100,7 +101,8 @@ class TimelineTest {
             assertEquals(upgrade.changes(), Integer.parseInt(counts.group(1)));
             int along = counts.group(2) == null ? 0 : Integer.parseInt(counts.group(2));
             assertEquals(upgrade.changes(), along + Integer.parseInt(counts.group(3)));
-            assertTrue(page.contains("<td>upgrade/") && !page.contains("Took"), page);
+            assertTrue(page.contains("<td>the control plane has the definition"), page);
+            assertFalse(page.contains("<td>upgrade/") || page.contains("Took"), page);
             assertFalse(page.contains("width=\"1\" "), page);
             assertFalse(unmarked.toHtml().contains("simulated"));
         }

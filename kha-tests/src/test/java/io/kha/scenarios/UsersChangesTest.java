@@ -283,12 +283,4 @@ class UsersChangesTest {
         says(kha.plan(at("1.34.1")).errors(), "upgrade to 1.34.2 or a later version");
         assertEquals(List.of(), kha.plan(at("1.34.2")).errors());
     }
-
-    @Test
-    void kubeletsLoseTheCgroupDriverOnTheWayTo138() {
-        given(at("1.37.3"));
-        says(worker().text("/var/lib/kubelet/config.yaml"), "cgroupDriver");
-        become(at("1.38.0"));
-        assertFalse(worker().text("/var/lib/kubelet/config.yaml").contains("cgroupDriver"));
-    }
 }

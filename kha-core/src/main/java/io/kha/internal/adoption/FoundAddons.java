@@ -91,7 +91,7 @@ public final class FoundAddons {
                             "addons.keep",
                             "kha cannot read back the add-ons that it has installed",
                             "to change one of these add-ons, define it under the same name and remove it from keep (an add-on that is only removed from keep is uninstalled)")
-                    .withDetail(", ", "so the definition neither changes nor removes them")
+                    .withDetail(", ", "so it neither changes nor removes them")
                     .withDetail(": ", String.join(", ", names)));
         }
         return cluster.with(c -> c.addons(cluster.addons().keep(names.toArray(String[]::new)))

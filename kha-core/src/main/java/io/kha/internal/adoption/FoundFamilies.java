@@ -48,7 +48,7 @@ record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> no
                                 FoundCluster.host(node).name(),
                                 "the node has the addresses " + FoundCluster.addresses(node),
                                 "give its kubelet the flag node-ip=" + order + " with the host's addresses")
-                        .withDetail(", ", "but needs one of each IP family, in the order of the networks")
+                        .withDetail(", ", "but needs one of each IP family, in the same order as the pod networks")
                         .withCode(ErrorCode.UNSUPPORTED))
                 .toList();
     }

@@ -49,11 +49,11 @@ public final class Losses {
         losses.settings();
         losses.drift(() -> losses.warn(
                 "nodes",
-                Diagnostics.of("these kubelets have another version than the control plane"),
+                Diagnostics.of("the version of these kubelets differs from the control plane's"),
                 Obstacles.otherKubelets(found).entrySet().stream()
                         .map(it -> it.getKey() + " (" + it.getValue() + ")")
                         .toList(),
-                "they keep it until the next upgrade"));
+                "no action is needed: they keep their version until the next upgrade"));
         losses.installers(nodes);
         losses.drift(() -> losses.hosts(nodes));
         losses.drift(() -> losses.all.addAll(Neighbours.warnings(nodes, cluster)));
@@ -102,9 +102,9 @@ public final class Losses {
                 .forEach((hosts, names) -> warn(
                         "nodes",
                         Diagnostics.of("these settings of " + Lists.few(hosts) + " are not in the definition")
-                                .withDetail(". ", "They stay there, and new hosts do not get them"),
+                                .withDetail(". ", "These hosts keep them, but new hosts do not get them"),
                         names,
-                        "set them on each new host that needs them; the plan that adds one names them again"));
+                        "set them on each new host that needs them; a plan that adds a host lists them again"));
         warn(
                 "nodes",
                 Diagnostics.of("containerd's configuration has no config_path on these hosts")
@@ -113,7 +113,7 @@ public final class Losses {
                         nodes,
                         node -> !cluster.images().mirrors().isEmpty()
                                 && new HostSettings(node.seen()).hasUnnamedFolder()),
-                "to be sure that they use them, set config_path there and restart containerd");
+                "to make containerd use the mirrors, set config_path on these hosts and restart it");
     }
 
     private void settings() {
@@ -136,12 +136,12 @@ public final class Losses {
                 Diagnostics.of("these settings are not in the definition")
                         .withDetail(". ", "They are lost when kha changes a setting of the cluster"),
                 lost,
-                "do without them, or keep the definition's settings as they are");
+                "if the cluster needs them, do not change the definition's settings");
         warn(
                 "masters",
                 Diagnostics.of("these volumes and flags name files that kha does not send to new masters"),
                 files(),
-                "keep copies, and give them to a new master before it joins");
+                "keep copies of the files, and put them on each new master before it joins");
         if (asText(found.settings().path("controlPlaneEndpoint")).isEmpty()
                 && cluster.masters().size() == 1) {
             all.add(
@@ -156,7 +156,8 @@ public final class Losses {
     private void installers(List<NodeFiles> nodes) {
         warn(
                 "nodes",
-                Diagnostics.of("another installer's unit starts the kubelet, so kha refuses upgrades there"),
+                Diagnostics.of(
+                        "another installer's systemd unit starts the kubelet on these nodes, so kha cannot upgrade them"),
                 names(nodes, node -> !node.takesKhasPrograms() && !new ForeignKubelet(node.seen()).isConvertible()),
                 "before an upgrade or a change of the kubelets' settings, " + NodeFiles.HAND_OVER);
         warn(
@@ -165,7 +166,7 @@ public final class Losses {
                                 + " on these hosts")
                         .withDetail(". ", "The next upgrade or change of settings reverts them"),
                 names(nodes, node -> node.seen().get(NodeFiles.PATCHES).exists()),
-                "after the adoption, put what should stay into kubeadm.patches, and apply that first");
+                "after the adoption, copy the patches that you need into kubeadm.patches, and apply that first");
         warn(
                 "workers",
                 Diagnostics.of(
@@ -177,10 +178,10 @@ public final class Losses {
                     Diagnostic.warning(
                                     "kubelet-config",
                                     "the kubelets request their serving certificates (serverTLSBootstrap)",
-                                    "run an approver in the cluster, or apply a plan before a certificate expires")
+                                    "run an approver in the cluster, or let kha renew the certificates before one expires")
                             .withDetail(
                                     ". ",
-                                    "kha does not approve these CSRs, but an apply signs a certificate that is missing or due"));
+                                    "kha does not approve these CSRs, but a renewal signs a certificate that is missing or due"));
         }
     }
 
@@ -243,7 +244,7 @@ public final class Losses {
                 Diagnostics.of(NodeFiles.KUBELET_PATH + " differs from the ConfigMap kubelet-config")
                         .withDetail(". ", "The next upgrade or change of settings reverts the difference"),
                 Documents.differences(Given.tree(name, fields), Given.tree(name, kept)),
-                "after the adoption, put what should stay into kubeadm.kubelet or a pool; a plan that would lose it says so");
+                "after the adoption, copy the fields that you need into kubeadm.kubelet or a pool; a plan warns before it reverts them");
     }
 
     private void manifests(Seen master) {
@@ -257,7 +258,7 @@ public final class Losses {
                     Diagnostics.of("these edits in the manifest of " + program + " are not in the definition")
                             .withDetail(". ", "They stay on this host until an upgrade or a change of settings"),
                     edits,
-                    "after the first apply, verify tells how to keep each");
+                    "after the first apply, verify the cluster: its findings say how to keep each edit");
         }
     }
 

@@ -183,7 +183,7 @@ final class InventoryFiles {
         var group = groups.group(name);
         var where = file + ", group " + Shown.plain(name);
         if (!above.add(node) || above.size() > 30) {
-            error(where, "groups contain each other in a circle", "remove one of them from the other's children");
+            error(where, "groups contain each other in a cycle", "remove one of them from the other's children");
             return;
         }
         if (!isMapping(node)) {

@@ -305,7 +305,17 @@ public final class Gathering {
         var path = released != null
                 ? sites.fetch(released).file()
                 : chart.path().isPresent() ? chart.path().get() : helm.get().pull(chart, cluster, routes);
-        NetworkChart.operatorImages(chart, ChartValues.plain(chart, cluster)).forEach(name -> image(name, false));
+        var started = NetworkChart.operatorImages(chart, ChartValues.plain(chart, cluster));
+        started.forEach(name -> image(name, false));
+        if (started.isEmpty() && NetworkChart.of(chart).equals(Optional.of(NetworkChart.CALICO))) {
+            warn(
+                    ErrorCode.ADDON_PROBLEM,
+                    where,
+                    "the images that Calico's operator starts are not known, because kha knows only Calico "
+                            + NetworkChart.CALICO.oldest() + " to " + NetworkChart.CALICO.newest(),
+                    "make sure that you add them with " + Remedy.BUNDLE_IMAGE.in(cluster)
+                            + ". The operator's image lists them if you run it with `--print-images=list`");
+        }
         if (chart.path().isEmpty()) {
             add(Entry.Kind.CHART, Entry.name(chart), "", path);
         }

@@ -1,6 +1,7 @@
 package io.kha.internal.bundle;
 
 import io.kha.Cluster;
+import io.kha.Version;
 import io.kha.internal.recipe.node.NeededImages;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.ContainerdConfig;
@@ -24,6 +25,8 @@ final class KubeadmImages {
 
     /** From 1.32 on, kubeadm's dry run has this name in one piece. Go puts nothing between strings, so only a patch's first digit is sure. */
     private static final Pattern COREDNS = Pattern.compile("registry\\.k8s\\.io/coredns/coredns:(v1\\.\\d{1,2}\\.\\d)");
+
+    private static final Pattern ETCD = Pattern.compile("(3\\.[1-9]\\d?)\\.[1-9]?\\d-\\d");
 
     private KubeadmImages() {}
 
@@ -78,9 +81,10 @@ final class KubeadmImages {
 
     /** kubeadm also names the oldest etcd that it takes, and those of earlier releases. */
     private static Optional<String> etcd(Path program, Release release) throws IOException {
-        return found(program, Pattern.compile(Pattern.quote(release.stackedEtcd()) + "\\.(\\d{1,2})-\\d")).stream()
-                .max(Comparator.comparingInt(tag -> Integer.parseInt(tag.group(1))))
-                .map(MatchResult::group);
+        return found(program, ETCD).stream()
+                .filter(tag -> release.mayStack(tag.group(1)))
+                .map(MatchResult::group)
+                .max(Comparator.comparing(Version::parse));
     }
 
     private static List<MatchResult> found(Path program, Pattern pattern) throws IOException {

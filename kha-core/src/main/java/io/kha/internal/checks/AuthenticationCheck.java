@@ -209,8 +209,9 @@ final class AuthenticationCheck implements Check {
         var names = List.of(known.split(" "));
         mapping.properties().stream()
                 .filter(field -> !names.contains(field.getKey()))
-                .forEach(field -> findings.error(
+                .forEach(field -> findings.unlisted(
                         where,
+                        "the field " + Shown.quoted(field.getKey()),
                         "the apiserver knows no field " + Shown.quoted(field.getKey()) + " here",
                         "use " + String.join(", ", names)));
     }

@@ -31,13 +31,13 @@ final class BinariesCheck implements Check {
         if (draft.etcd().inContainer().orElse(false)) {
             findings.error(
                     "etcd",
-                    "etcd is set to run in containers, but a cluster from binaries uses systemd units",
+                    "etcd is set to run in containers, but a cluster without kubeadm (`binaries`) uses systemd units",
                     KeyEdits.remove("etcd's mode", "etcd.mode"));
         }
         if (!draft.kubeadm().ignorePreflight().isEmpty()) {
             findings.warning(
                     "kubeadm.ignorePreflight",
-                    "a cluster from binaries has no preflight checks",
+                    "a cluster without kubeadm (`binaries`) has no preflight checks",
                     KeyEdits.remove("the setting"));
         }
         if (binaries.isPlainHttp()) {

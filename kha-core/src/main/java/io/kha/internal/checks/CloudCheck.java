@@ -16,6 +16,7 @@ import io.kha.internal.util.Shown;
 import java.util.HashMap;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Checks that a cloud's controller can find the machine of each node. */
 final class CloudCheck implements Check {
@@ -82,7 +83,7 @@ final class CloudCheck implements Check {
     }
 
     private static void ids(CloudProvider cloud, List<Host> nodes, Findings findings) {
-        var names = nodes.stream().map(Host::name).toList();
+        var names = nodes.stream().map(Host::name).collect(Collectors.toSet());
         var owners = new HashMap<String, String>();
         cloud.providerIds().forEach((host, id) -> {
             var where = WHERE + ".providerId." + Shown.plain(host);

@@ -34,7 +34,7 @@ final class DnsCheck implements Check {
         if (!dns.isManaged() && binaries != null) {
             findings.error(
                     "dns.managed",
-                    "this setting is for kubeadm's CoreDNS. A cluster from binaries has binaries.withoutDns",
+                    "this setting is for kubeadm's CoreDNS. A cluster without kubeadm has binaries.withoutDns",
                     KeyEdits.remove("the setting"));
         } else if (!dns.isManaged()) {
             if (!dns.managed(true).equals(Dns.defaults())) {

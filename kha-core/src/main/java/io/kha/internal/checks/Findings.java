@@ -22,6 +22,7 @@ final class Findings {
     final boolean document;
     final Wording wording;
     boolean needsFiles = true;
+    boolean knowsRelease = true;
 
     /** Creates an empty collection. The remedies are for an author of a document, or for a programmer. */
     Findings(boolean document) {
@@ -60,6 +61,19 @@ final class Findings {
         } else {
             warning(where, what, remedy);
         }
+    }
+
+    /** Something that kha's list of what Kubernetes accepts lacks. A newer release than kha knows may have it. */
+    void unlisted(String where, String thing, String what, String remedy) {
+        if (knowsRelease) {
+            error(where, what, remedy);
+        } else {
+            unknown(where, thing);
+        }
+    }
+
+    void unknown(String where, String thing) {
+        warning(where, "kha cannot tell whether this version of Kubernetes has " + thing, "read its release notes");
     }
 
     /** A manifest could not be downloaded, or else needs the remedy for wrong content. */

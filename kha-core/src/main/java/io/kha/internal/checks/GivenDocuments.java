@@ -43,8 +43,9 @@ final class GivenDocuments {
             }
             var version = asText(documents.getFirst().path("apiVersion"));
             if (!versions.contains(version)) {
-                findings.error(
+                findings.unlisted(
                         where,
+                        "the apiVersion " + Shown.quoted(version),
                         "this version of Kubernetes does not read the apiVersion " + Shown.quoted(version),
                         remedy);
             }

@@ -63,7 +63,7 @@ final class HardeningCheck implements Check {
         } else if (level.equals("privileged")) {
             findings.warning(
                     WHERE + ".cis.podSecurity",
-                    "privileged allows every pod in namespaces that name no standard",
+                    "the level privileged allows every pod in namespaces without a pod security label",
                     "use baseline, and exempt the namespaces that need more");
         }
         for (int i = 0; i < hardening.exempt().size(); i++) {

@@ -128,7 +128,10 @@ public record Judgement(Kind kind, String why) {
             return new Judgement(
                     Kind.LOWERS_AVAILABILITY, "all " + used + " on " + named.getFirst() + ", and fail with that host");
         }
-        return ofEtcd ? new Judgement(Kind.OF_TODAYS_HOSTS, "a list of etcd's members would outlive them") : alone;
+        return ofEtcd
+                ? new Judgement(
+                        Kind.OF_TODAYS_HOSTS, "a fixed list of etcd members becomes wrong when a member is replaced")
+                : alone;
     }
 
     private static Stream<String> leaves(String name, JsonNode value) {

@@ -106,15 +106,6 @@ final class KubeadmCheck implements Check {
         }
         draft.version().map(Release::new).ifPresent(release -> ofRelease(release, draft, findings));
         kubelet("kubeadm.kubelet", kubeadm.kubelet(), findings);
-        if (kubeadm.kubelet().containsKey("cgroupDriver")
-                && draft.version().filter(v -> v.atLeast(1, 38)).isPresent()) {
-            findings.warning(
-                    "kubeadm.kubelet.cgroupDriver",
-                    "kubelets do not start with this field from 1.38 on, because they ask the container runtime",
-                    Remedies.either(
-                            KeyEdits.remove("the field"),
-                            "also set the kubelet's feature gate LegacyCgroupDriverFallback"));
-        }
         tree("kubeadm.kubeProxy", kubeadm.kubeProxy(), findings);
     }
 

@@ -3,6 +3,7 @@ package io.kha.internal.checks;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.internal.releases.KubeletFields;
+import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Shown;
@@ -54,10 +55,14 @@ public record KubeletFieldsCheck(Findings findings) {
             value(where, value, type);
             return;
         }
+        if (!findings.knowsRelease) {
+            findings.unknown(where, "the kubelet field " + Shown.quoted(name));
+            return;
+        }
         var otherwise = name.matches("extraArgs|flags|.*-.*")
                 ? Remedies.of("put kubelet flags under kubeadm.extraArgs.kubelet, or under kubeletArgs in a pool")
                 : Remedies.manual(
-                        "correct or remove the field, unless it was added after Kubernetes " + KubeletFields.RELEASE);
+                        "correct or remove the field, unless it was added after Kubernetes 1." + Release.NEWEST);
         findings.warning(
                 where,
                 "unknown kubelet field " + Shown.quoted(name) + ". The kubelet will ignore it, or fail to start",

@@ -127,7 +127,7 @@ final class NetworkChartCheck implements Check {
         }
 
         String byName() {
-            return "give the network by its name, and kha sets such values: "
+            return "select the CNI plugin by name, so that kha sets these values: "
                     + findings.syntax(project == NetworkChart.CILIUM ? Remedy.NETWORK_CILIUM : Remedy.NETWORK_CALICO);
         }
 

@@ -44,7 +44,7 @@ final class NetworkCheck implements Check {
             if (!cni.equals(Cni.existing()) || draft.dualStack() != null || draft.binaries() != null) {
                 findings.error(
                         "network",
-                        "an existing network has no settings, and suits only a kubeadm cluster with one IP family",
+                        "the network `existing` takes no settings, and works only in a kubeadm cluster with one IP family",
                         "use the network none, with its pod CIDR");
             }
         } else {
@@ -232,6 +232,12 @@ final class NetworkCheck implements Check {
                             + " on, but the version is " + version.get(),
                     "use a later release, or give the chart with your own values: "
                             + findings.syntax(Remedy.NETWORK_CHART));
+        } else if (!project.knows(version.get())) {
+            findings.warning(
+                    where,
+                    project + " " + version.get() + " is newer than " + project.newest()
+                            + ", the newest version that this kha knows, and gets the same chart values",
+                    "read the release notes and try this version on a test cluster first, or use a newer kha");
         }
     }
 

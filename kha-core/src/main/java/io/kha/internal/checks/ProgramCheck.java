@@ -66,7 +66,7 @@ final class ProgramCheck implements Check {
             when draft.binaries() != null ->
                 findings.error(
                         "programs",
-                        "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
+                        "a cluster without kubeadm (`binaries`) needs kube-apiserver, which Kubernetes' own packages lack",
                         Remedies.of("remove `programs`, and kha downloads the binaries", Remedies.remove("programs"))
                                 .or("or give the release's server archive: ", findings.edit(Remedy.SET_ARCHIVE))
                                 .or("or use a directory, or binaries that are already on the hosts"));

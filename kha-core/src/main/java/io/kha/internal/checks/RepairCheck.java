@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.util.IndexedList;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -18,7 +19,7 @@ final class RepairCheck implements Check {
         if (out.isEmpty()) {
             return;
         }
-        var names = draft.hosts().stream().map(Host::name).toList();
+        var names = new IndexedList<>(draft.hosts().stream().map(Host::name).toList());
         out.stream()
                 .filter(name -> !names.contains(name))
                 .forEach(name -> findings.error(

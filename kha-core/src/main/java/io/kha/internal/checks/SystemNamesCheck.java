@@ -1,6 +1,7 @@
 package io.kha.internal.checks;
 
 import io.kha.Endpoint;
+import io.kha.Host;
 import io.kha.NodeProxy;
 import io.kha.OperatingSystem;
 import io.kha.internal.model.Draft;
@@ -14,9 +15,11 @@ import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Checks the packages, services, modules, kernel settings and ports of the cluster and of its pools. */
 final class SystemNamesCheck implements Check {
@@ -45,12 +48,16 @@ final class SystemNamesCheck implements Check {
     @Override
     public void check(Draft draft, Findings findings) {
         names("system", draft.system(), true, draft, findings);
-        draft.system().hosts().forEach((name, address) -> resolved(name, address, draft, findings));
+        var nodes = Lists.concat(draft.masters(), draft.workers()).stream()
+                .map(Host::name)
+                .collect(Collectors.toSet());
+        draft.system().hosts().forEach((name, address) -> resolved(name, address, nodes, findings));
+        var members = draft.poolHosts();
         for (int i = 0; i < draft.pools().size(); i++) {
             var pool = draft.pools().get(i);
             var system = pool.system();
             var where = "pools[" + i + "].system";
-            var masters = pool.isMasters() || draft.poolHosts().get(i).stream().anyMatch(draft.masters()::contains);
+            var masters = pool.isMasters() || members.get(i).stream().anyMatch(draft.masters()::contains);
             names(where, system, masters, draft, findings);
             if (!system.repositories().isEmpty()
                     || !system.files().isEmpty()
@@ -67,15 +74,13 @@ final class SystemNamesCheck implements Check {
         }
     }
 
-    private static void resolved(String name, String address, Draft draft, Findings findings) {
+    private static void resolved(String name, String address, Set<String> nodes, Findings findings) {
         var where = "system.hosts." + Shown.plain(name);
         if (!NameForms.dnsName(name)) {
             findings.error(where, Shown.quoted(name) + " is not a DNS name", NameForms.DOMAIN_REMEDY);
         } else if (!address.matches("[\\p{XDigit}.:]+") || Ip.address(address).isEmpty()) {
             findings.error(where, Shown.quoted(address) + " is not an IP address", "write one, such as 10.0.0.80");
-        } else if (name.equals("localhost")
-                || Lists.concat(draft.masters(), draft.workers()).stream()
-                        .anyMatch(host -> host.name().equals(name))) {
+        } else if (name.equals("localhost") || nodes.contains(name)) {
             findings.error(
                     where, "/etc/hosts has this name already, for a host of the cluster", KeyEdits.remove("the entry"));
         }

@@ -36,12 +36,15 @@ final class UpgradeCheck implements Check {
                         where,
                         Shown.quoted(through.get(i)) + " is not a version",
                         "give all three parts, as 1.MINOR.PATCH");
-            } else if (version.get().minor() > Release.NEWEST) {
+            } else if (!new Release(version.get()).isKnown()
+                    && draft.version()
+                            .filter(it -> it.compareTo(version.get()) >= 0)
+                            .isEmpty()) {
                 findings.error(
                         where,
                         version.get() + " is newer than 1." + Release.NEWEST
                                 + ", the newest version that this kha knows",
-                        "name a release between the cluster's version and the definition's");
+                        "check the version");
             } else if (!minors.add(version.get().minor())) {
                 findings.error(where, "two releases of 1." + version.get().minor() + " are named", "keep one of them");
             }

@@ -3,6 +3,7 @@ package io.kha.internal.checks;
 import io.kha.Diagnostic;
 import io.kha.Wording;
 import io.kha.internal.model.Draft;
+import io.kha.internal.releases.Release;
 import java.time.Instant;
 import java.util.List;
 
@@ -26,6 +27,7 @@ public final class Validation {
 
     private static List<Diagnostic> of(Draft draft, Instant now, Findings findings) {
         findings.needsFiles = !draft.forRenewal();
+        findings.knowsRelease = !VersionCheck.lacks(draft, Release::isKnown);
         List<Check> checks = List.of(
                 new NameCheck(),
                 new VersionCheck(),

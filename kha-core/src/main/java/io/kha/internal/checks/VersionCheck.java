@@ -54,7 +54,7 @@ final class VersionCheck implements Check {
                     "use 1." + Release.OLDEST + " to 1." + Release.NEWEST);
             return;
         }
-        if (v.minor() > Release.NEWEST) {
+        if (!new Release(v).isKnown()) {
             findings.warning(
                     "kubernetes",
                     "Kubernetes " + Shown.plain(v.toString()) + " is newer than 1." + Release.NEWEST

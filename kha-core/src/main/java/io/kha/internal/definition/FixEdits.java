@@ -8,6 +8,7 @@ import io.kha.Host;
 import io.kha.internal.definition.NewText.Null;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.HostMoves;
+import io.kha.internal.model.HostWords;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
@@ -35,14 +35,14 @@ final class FixEdits {
     /** A path that begins with an item of a list, as messages print it: {@code install[0].version}. */
     private static final Pattern INDEXED = Pattern.compile("([^\\[]+)(\\[\\d+].*)");
 
-    private final List<Host> hosts;
+    private final HostWords hosts;
     private final Shape shape;
     private Object tree;
 
     private FixEdits(Object tree, Draft draft, Shape shape) {
         this.tree = tree;
         this.shape = shape;
-        hosts = Lists.concat(draft.hosts(), draft.leaving());
+        hosts = new HostWords(Lists.concat(draft.hosts(), draft.leaving()));
     }
 
     static List<Action> in(Fix fix) {
@@ -59,7 +59,8 @@ final class FixEdits {
         var edits = new FixEdits(trees.of(draft), draft, shape);
         if (action.id().equals("move-hosts") && argument(action, "path").equals("leaving")) {
             var values = new MutableDraft(draft); // retiring also keeps the SSH settings from a pool
-            var lacking = action.hosts().stream().filter(it -> edits.find(it).isEmpty());
+            var lacking =
+                    action.hosts().stream().filter(it -> edits.hosts.first(it).isEmpty());
             values.leaving = Lists.concat(
                     values.leaving, lacking.map(it -> entry(it, action)).toList());
             var known = new FixEdits(edits.tree, values.draft().normalised(), shape);
@@ -235,13 +236,7 @@ final class FixEdits {
         if (action.hosts().isEmpty()) {
             throw lacks(action, "hosts");
         }
-        return action.hosts().stream().map(name -> find(name).orElseThrow(() -> noHost(name, "")));
-    }
-
-    private Optional<Host> find(String name) {
-        return hosts.stream()
-                .filter(host -> host.name().equals(name) || host.address().equals(name))
-                .findFirst();
+        return action.hosts().stream().map(name -> hosts.first(name).orElseThrow(() -> noHost(name, "")));
     }
 
     /** The entry in {@code leaving} for a host that the definition lacks. */

@@ -226,7 +226,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
             // After a program's change, only the content tells which reference still holds.
             return reference(where).or(() -> origin(where, secret)).orElseGet(() -> {
                 var file = where.replace('/', '_');
-                needs.put(where, "a secret that a program gave; put it into the file " + file);
+                needs.put(where, "a secret that was set from Java; put it into the file " + file);
                 return Map.of("file", file);
             });
         }
@@ -243,7 +243,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
             if (where.matches("(system|kubeadm)\\.files\\..*\\.file")) {
                 needs.put(where.substring(0, where.lastIndexOf('.')), "the file " + path);
             } else {
-                needs.put(where, "the file or folder " + path);
+                needs.put(where, "the file or directory " + path);
             }
             return readable ? path : "";
         }

@@ -104,7 +104,7 @@ public final class ApplyPage {
                         timed
                                 ? lines()
                                 : all.values().stream()
-                                        .map(it -> line(it.step(), it.host()))
+                                        .map(it -> line(it.title(), it.host()))
                                         .toList())
                 .html();
     }
@@ -153,8 +153,8 @@ public final class ApplyPage {
                 kind,
                 x,
                 axis.width(work.began(), work.ended()),
-                work.step(),
-                work.step() + (timed ? ": " + Shown.seconds(work.took()) : ""));
+                work.title(),
+                work.title() + " (" + work.step() + ")" + (timed ? ": " + Shown.seconds(work.took()) : ""));
     }
 
     /** From host to host along the longest chain. */
@@ -188,7 +188,7 @@ public final class ApplyPage {
                 continue;
             }
             lines.add(line(
-                    work.step(),
+                    work.title(),
                     work.host(),
                     Shown.seconds(Duration.between(axis.began(), work.began())),
                     Shown.seconds(waited),

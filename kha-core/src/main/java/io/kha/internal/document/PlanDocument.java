@@ -190,7 +190,7 @@ public record PlanDocument(
                 throw ErrorCode.INVALID_FILE.exception(
                         "the text is not a saved plan, but " + (text.isBlank() ? "empty" : "a web page") + remedy);
             }
-            if (!JsonSize.fits(text, Runtime.getRuntime().maxMemory())) {
+            if (!JsonSize.fits(JSON, text, Runtime.getRuntime().maxMemory())) {
                 throw ErrorCode.INVALID_FILE.exception(TOO_LARGE);
             }
             var tree = JSON.readTree(text);

@@ -1,7 +1,6 @@
 package io.kha.internal.document;
 
 import io.kha.Plan;
-import io.kha.internal.objects.KuredLock;
 import java.util.function.Consumer;
 
 /** Makes a plan of its parts, and takes one apart. Reflection keeps {@link PlanParts} out of the public signatures of {@link Plan}. */
@@ -21,7 +20,7 @@ public final class PlanInternals {
 
     /** Whether a plan announces that its apply takes or releases kured's lock. That is work even for a plan without steps. */
     public static boolean touchesKured(Plan plan) {
-        return plan.problems().stream().anyMatch(it -> it.where().equals(KuredLock.PLACE));
+        return parts(plan).touchesKured();
     }
 
     /** Returns a copy of a plan's parts. */

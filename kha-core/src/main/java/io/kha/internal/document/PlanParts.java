@@ -23,6 +23,10 @@ public final class PlanParts {
     public List<PlannedStep> steps = List.of();
     public List<Diagnostic> problems = List.of();
     public List<Highlight> highlights = List.of();
+
+    /** Whether the highlights end with those of {@link AlsoDone}. A plan that was saved without them is written again as it was. */
+    public boolean highlightsAlso = true;
+
     public int executions;
     public boolean saved;
     public int format = PlanDocument.FORMAT;
@@ -47,6 +51,7 @@ public final class PlanParts {
         steps = List.copyOf(other.steps);
         problems = List.copyOf(other.problems);
         highlights = List.copyOf(other.highlights);
+        highlightsAlso = other.highlightsAlso;
         executions = other.executions;
         saved = other.saved;
         format = other.format;
@@ -56,6 +61,15 @@ public final class PlanParts {
         origin = other.origin;
         estimate = other.estimate;
         accepted = other.accepted;
+    }
+
+    /** Whether an apply writes to the history. Earlier formats do not tell, and of a plan without steps nothing else tells its job. */
+    public boolean records() {
+        return format < 3 ? !steps.isEmpty() : updatesHistory;
+    }
+
+    boolean touchesKured() {
+        return problems.stream().anyMatch(it -> it.where().equals(KuredLock.PLACE));
     }
 
     /** Replaces what planning has found. The plan is then not a saved one, and with other steps it loses the highlights that speak of steps. */

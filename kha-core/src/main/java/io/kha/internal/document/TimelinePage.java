@@ -36,6 +36,7 @@ public record TimelinePage(
     private static final int TOP = 12 + 13 * NAME_LINES;
     private static final int ROW = 28;
     private static final int BAR = ROW - 6;
+    private static final int FEWEST_LETTERS = 10;
 
     /** A stretch of time behind all rows, with its name above them. */
     public record Band(double x, double width, String text, int y, boolean shaded) {}
@@ -56,14 +57,16 @@ public record TimelinePage(
 
     /** A bar, which stands on the floor of its row. Its kind is a CSS class. */
     public record Bar(String kind, double x, double width, double height, double round, String title, String text) {
-        /** A bar as tall as its row, with its name where there is room. */
+        /** A bar as tall as its row, with as many words of its name as fit. */
         public static Bar named(String kind, double x, double width, String name, String title) {
-            return new Bar(
-                    kind, x, width, BAR, Math.min(3, width / 2), title, width > LETTER * name.length() + 8 ? name : "");
+            int room = (int) ((width - 8) / LETTER);
+            int space = name.lastIndexOf(' ', room - 2);
+            var text = name.length() <= room ? name : space < FEWEST_LETTERS ? "" : name.substring(0, space) + " …";
+            return new Bar(kind, x, width, BAR, Math.min(3, width / 2), title, text);
         }
 
         public static Bar moment(double x, String title) {
-            return new Bar("bad", x - 1, 3, ROW, 0, title, "");
+            return new Bar("stop", x - 1, 3, ROW, 0, title, "");
         }
     }
 

@@ -15,7 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A step on a host, from its first event to its last. */
-record Work(String host, String step, Instant began, Instant ended, String failure, Optional<List<String>> waitedFor) {
+record Work(
+        String host,
+        String step,
+        String title,
+        Instant began,
+        Instant ended,
+        String failure,
+        Optional<List<String>> waitedFor) {
 
     /** What was done, by host and step, in the order in which it began. */
     static Map<List<String>, Work> of(List<RunEvent> events) {
@@ -39,8 +46,9 @@ record Work(String host, String step, Instant began, Instant ended, String failu
                     .map(Work::ended)
                     .filter(own::isBefore)
                     .orElse(own);
-            free.put(it.host, began.plusSeconds(1));
-            turns.put(place, new Work(it.host, it.step, began, began.plusSeconds(1), it.failure, it.waitedFor));
+            var ended = began.plusSeconds(1);
+            free.put(it.host, ended);
+            turns.put(place, new Work(it.host, it.step, it.title, began, ended, it.failure, it.waitedFor));
         });
         return turns;
     }
@@ -55,6 +63,7 @@ record Work(String host, String step, Instant began, Instant ended, String failu
         return new Work(
                 e.host(),
                 e.step(),
+                event.title(),
                 event.time(),
                 event.time(),
                 failure,
@@ -62,7 +71,7 @@ record Work(String host, String step, Instant began, Instant ended, String failu
     }
 
     private Work with(Work later) {
-        return new Work(host, step, began, later.ended, failure + later.failure, waitedFor);
+        return new Work(host, step, title, began, later.ended, failure + later.failure, waitedFor);
     }
 
     Duration took() {

@@ -206,7 +206,7 @@ public final class DownloadCache {
                 wanted.checksums().map(list -> Addresses.shown(list) + " says ").orElse("the pinned one is ");
         return KhaException.about(Diagnostics.of(address + " has the SHA-256 " + found)
                 .withDetail(", ", "but " + expected + sha256)
-                .withDetail(", ", "so kha has discarded the file")
+                .withDetail(". ", "kha has discarded the file")
                 .withDetail(". ", "Check that the server has the original file")
                 .withDetail(". ", "If you built the file yourself, put its digest in downloads.digests")
                 .withCode(ErrorCode.CHECKSUM_MISMATCH));

@@ -35,7 +35,7 @@ public final class TemporaryFolder implements AutoCloseable {
         try {
             folder = Files.createTempDirectory(mine);
         } catch (IOException e) {
-            throw new IOException(e + ": start Java with -Djava.io.tmpdir=FOLDER, naming a writable directory", e);
+            throw new IOException(e + ": start Java with -Djava.io.tmpdir=DIRECTORY, naming a writable directory", e);
         }
         var lock = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try {

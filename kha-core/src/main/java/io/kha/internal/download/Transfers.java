@@ -131,7 +131,7 @@ public final class Transfers {
         var range = RANGE.matcher(answer.header("content-range"));
         if (!range.matches() || Long.parseLong(range.group(1)) > file.size()) {
             file.truncate(0);
-            throw Failed.passing("the server sends another part of the file than kha asks for", "", "try again");
+            throw Failed.passing("the server sent a different range of the file than kha requested", "", "try again");
         }
         file.truncate(Long.parseLong(range.group(1)));
         return range.group(2).equals("*") ? -1 : Long.parseLong(range.group(2));

@@ -93,7 +93,7 @@ final class AbsenceProblems {
 
     /** Without a quorum, a host can leave only by the restore that the quorum's own error describes. */
     List<Diagnostic> diagnostics(List<Diagnostic> problems, Collection<Host> hosts) {
-        var all = facts.diagnostics(advised(problems), hosts);
+        var all = facts.diagnostics(advised(withoutRepeats(problems)), hosts);
         boolean lost = all.stream()
                 .filter(it -> it.code().equals(ErrorCode.ETCD_QUORUM))
                 .flatMap(it -> it.remedies().stream())
@@ -106,6 +106,19 @@ final class AbsenceProblems {
         return lost || unbuilt
                 ? all.stream().map(it -> withoutRemoval(it, lost)).toList()
                 : all;
+    }
+
+    /** If every master has an error about its login, the steps that miss a master would only repeat it. */
+    private List<Diagnostic> withoutRepeats(List<Diagnostic> problems) {
+        var told =
+                problems.stream().filter(errors::containsKey).map(errors::get).toList();
+        boolean lockedOut = cluster.masters().stream().allMatch(it -> facts.refusesLogin(it) && told.contains(it));
+        return problems.stream()
+                .filter(it -> !lockedOut
+                        || !it.isError()
+                        || errors.containsKey(it)
+                        || it.remedies().stream().noneMatch(fix -> has(fix, Remedy.FIX_LOGIN)))
+                .toList();
     }
 
     private Diagnostic withoutRemoval(Diagnostic it, boolean lost) {

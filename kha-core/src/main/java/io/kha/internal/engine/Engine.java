@@ -205,6 +205,7 @@ public final class Engine implements AutoCloseable {
         var plan = given;
         connections.use(given.cluster());
         var reporter = new EventReporter(given.cluster(), id, source::now, listener);
+        reporter.planned(given.steps());
         if (given.saved()) {
             var before = connections.executions();
             var facts = UnfitWorkers.asIn(given, facts(given.cluster(), job.leftAlone(given.cluster())));
@@ -213,14 +214,12 @@ public final class Engine implements AutoCloseable {
             var fresh = planner.result(connections.executions() - before, connections.parallelism());
             var fleet = view(given.cluster(), facts, Inventory.EMPTY);
             var overtaken = job.overtaken(given, fleet);
-            // Earlier formats do not tell, and of a plan without steps nothing else tells its job.
-            boolean records = given.format() < 3 ? !given.isEmpty() : given.updatesHistory();
             var parts = PlanInternals.parts(given);
+            parts.updatesHistory = parts.records() && overtaken.isEmpty();
             parts.origin = PlanInternals.origin(fresh);
             parts.replaceSteps(fresh.steps(), List.of(), fresh.executions());
             parts.problems = fresh.diagnostics();
             parts.estimate = PlanInternals.parts(fresh).estimate;
-            parts.updatesHistory = records && overtaken.isEmpty();
             plan = PlanInternals.plan(parts);
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
@@ -249,7 +248,7 @@ public final class Engine implements AutoCloseable {
         }
         begins.accept(plan);
         connections.tasks().begin();
-        connections.use(new Handover(plan));
+        connections.use(new Handover(plan.cluster(), plan.steps()));
         var facts = UnfitWorkers.forRun(plan, facts(plan.cluster(), job.leftAlone(plan.cluster())));
         var survey = survey(plan.cluster(), facts, job);
         var origin = new Job.Origin(given, author);

@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Cluster;
 import io.kha.Event;
+import io.kha.PlannedStep;
 import io.kha.RunEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
 final class EventReporter implements Consumer<Event> {
     private final String cluster;
     private final String run;
+    private final Map<String, String> titles = new HashMap<>();
     private final Redactor redactor;
     private final Supplier<Instant> clock;
     private final Consumer<RunEvent> listener;
@@ -32,6 +34,11 @@ final class EventReporter implements Consumer<Event> {
         this.run = run;
         this.clock = clock;
         this.listener = listener;
+    }
+
+    /** Gives the events of these steps their titles. */
+    void planned(List<PlannedStep> steps) {
+        steps.forEach(step -> titles.put(step.id(), step.title()));
     }
 
     /** Notes that the end of one step let another begin. */
@@ -64,7 +71,8 @@ final class EventReporter implements Consumer<Event> {
             operations.add(ended);
         }
         var before = Optional.ofNullable(last.get(waits.getOrDefault(place, List.of())));
-        var told = new RunEvent(cluster, run, time, took, clean(event), before.map(RunEvent::event));
+        var title = titles.getOrDefault(event.step(), event.step());
+        var told = new RunEvent(cluster, run, time, took, clean(event), before.map(RunEvent::event), title);
         last.put(place, told);
         listener.accept(told);
     }

@@ -7,6 +7,7 @@ import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.shell.OtherUserException;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -222,10 +223,14 @@ final class Facts {
 
     /** What to do about a host that is silent. */
     Remedies remedy(Host host) {
-        return remedy(host, of(host).kind);
+        return remedy(host, of(host).trouble);
     }
 
-    static Remedies remedy(Host host, TransportException.@Nullable Kind kind) {
+    static Remedies remedy(Host host, @Nullable Throwable trouble) {
+        if (trouble instanceof OtherUserException it) {
+            return Remedies.of(it.diagnostics().getFirst());
+        }
+        var kind = trouble instanceof TransportException it ? it.kind() : null;
         if (kind == TransportException.Kind.HOST_KEY) {
             return Remedies.manual("find out which machine answers at this address before you do anything else");
         }
@@ -234,7 +239,7 @@ final class Facts {
         }
         return kind == TransportException.Kind.AUTHENTICATION
                 ? Remedy.FIX_LOGIN.on(host)
-                : Remedies.manual("fix the cause that this error names");
+                : Remedies.manual("fix the cause of this error");
     }
 
     boolean refusesLogin(Host host) {
@@ -251,7 +256,8 @@ final class Facts {
         var facts = of(host);
         var answer = facts.answers.get(read);
         if (facts.silent != null) {
-            throw new UnknownRead(host, read, UnknownRead.Why.UNREACHABLE, "", trouble(host));
+            var words = refuses(host) ? facts.silent : "";
+            throw new UnknownRead(host, read, UnknownRead.Why.UNREACHABLE, words, trouble(host));
         }
         if (answer == null) {
             throw new UnknownRead(host, read, UnknownRead.Why.UNASKED).with(unaskedUnderKeptNames(host));

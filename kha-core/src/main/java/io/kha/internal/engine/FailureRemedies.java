@@ -55,8 +55,8 @@ public final class FailureRemedies {
             case UNANSWERED ->
                 u.read() instanceof Read.Container
                         ? "make sure that Docker on " + u.host() + " runs, and that kha's user may use it"
-                        : "find out on " + u.host() + " why kha's user cannot read this";
-            default -> reach(u.host()).text(Wording.COMMAND);
+                        : "check that " + u.host() + " is not overloaded, and that kha's user can read this there";
+            default -> Facts.remedy(u.host(), u.getCause()).text(Wording.COMMAND);
         };
     }
 

@@ -102,7 +102,7 @@ final class Graph {
                         Diagnostics.code(e, Harmless.isOwn(step) ? ErrorCode.UNKNOWN : ErrorCode.CUSTOM),
                         host.name(),
                         "step " + step.id() + " could not decide: " + what,
-                        "fix what the message names, then plan again"
+                        "fix the cause in this message, then plan again"
                                 + (Harmless.isOwn(step) ? "; otherwise report a bug with the DEBUG log" : "")));
             }
         }

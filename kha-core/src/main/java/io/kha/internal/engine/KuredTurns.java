@@ -132,7 +132,7 @@ final class KuredTurns {
             if (it != null) {
                 remedies = remedies.or("or, if no node is rebooting, run ", Remedies.command(List.of(), it.removal()));
             }
-            var what = "kha has not got kured's lock in " + PATIENCE.toMinutes() + " minutes: " + obstacle;
+            var what = "kha could not acquire kured's lock in " + PATIENCE.toMinutes() + " minutes: " + obstacle;
             run.failure().of(ErrorCode.GATE_FAILED, node, "take kured's lock", what, remedies);
             return;
         }

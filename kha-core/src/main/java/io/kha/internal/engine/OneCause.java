@@ -21,7 +21,7 @@ final class OneCause {
             var found = following.stream()
                     .map(it -> it.diagnostic().check() + " (" + it.diagnostic().what() + ")")
                     .toList();
-            return judged.explaining(hindered.size(), listed("so these checks could not be made: ", hindered))
+            return judged.explaining(hindered.size(), listed("so these checks could not run: ", hindered))
                     .explaining(following.size(), listed("this may also explain what these checks found: ", found));
         }
     }

@@ -29,13 +29,13 @@ final class PackageRemedies {
         }
         if (EXPIRED.matcher(said).find()) {
             return Optional.of(Remedies.manual(
-                    "the signing key of the repository named above has expired: get the renewed key, and set it as programs.key if the"
+                    "the signing key of the repository named above has expired: get the renewed key, and set it as programs.apt.key if the"
                             + " repository is Kubernetes', or else replace it on the host"));
         }
         if (OTHER_KEY.matcher(said).find()) {
             return Optional.of(Remedies.manual(
                     "the repository named above is signed with a key that the host lacks: get its current key, and set it as"
-                            + " programs.key if the repository is Kubernetes', or else put it on the host"));
+                            + " programs.apt.key if the repository is Kubernetes', or else put it on the host"));
         }
         if (NO_MODULES.matcher(said).find()) {
             return Optional.of(Remedies.of(

@@ -154,6 +154,9 @@ final class Recorder {
 
     private void warn(String host, String why) {
         listener.accept(new Event.Warned(
-                host, STEP, "the apply is not recorded in full on this host, and the next apply tries again: " + why));
+                host,
+                STEP,
+                "the cluster's history could not be fully written on this host, and the next apply tries again: "
+                        + why));
     }
 }

@@ -161,7 +161,7 @@ final class Recovery {
         if (Leases.isHeld(trouble)) {
             failure.of(Leases.takenOver(host, trouble, cluster));
         } else {
-            gone(batch, trouble.code(), String.valueOf(trouble.getMessage()), Facts.remedy(host, trouble.kind()));
+            gone(batch, trouble.code(), String.valueOf(trouble.getMessage()), Facts.remedy(host, trouble));
         }
     }
 

@@ -51,7 +51,9 @@ import tools.jackson.databind.node.StringNode;
  */
 public final class Redactor {
     private static final Set<String> PUBLIC = Set.of("apiVersion", "kind", "metadata", "type");
-    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\n\\t]]");
+
+    /** Control characters, and the colors that kubeadm prints even without a terminal. */
+    private static final Pattern CONTROL = Pattern.compile("\\e\\[[0-9;]{0,16}m|[\\p{Cc}&&[^\\n\\t]]");
 
     /** The words that kha's messages and those of a cluster's programs use most, in lower case. */
     private static final Set<String> ORDINARY =
@@ -141,19 +143,19 @@ public final class Redactor {
         Stream.of(pki.clusterCa(), pki.etcdCa(), pki.frontProxyCa())
                 .flatMap(Optional::stream)
                 .forEach(authority -> learn(authority.key()));
-        var objects = new ArrayList<JsonNode>();
-        AllManifests.texts(cluster).forEach(manifest -> ManifestSecrets.eachObject(manifest, objects::add));
+        var manifests = new ArrayList<>(AllManifests.texts(cluster).toList());
         for (var gate : Lists.concat(
                 cluster.maintenance().beforeDrain(), cluster.maintenance().afterReturn())) {
             if (gate.kind() == Gate.Kind.JOB) {
-                ManifestSecrets.eachObject(gate.text(), objects::add);
+                manifests.add(gate.text());
             } else {
                 SecretRule.inText(gate.text()).forEach(this::lines);
             }
         }
+        var found = manifests.stream().map(ManifestSecrets::suspected).toList();
         // A field such as `secret` may only name another object, which messages have to name too.
-        objects.forEach(object -> names.add(asText(object.at("/metadata/name"))));
-        objects.forEach(object -> SecretRule.inTree("", object).forEach(this::value));
+        found.forEach(it -> names.addAll(it.objects()));
+        found.forEach(it -> it.secrets().forEach(this::value));
     }
 
     private void login(String user, String password) {

@@ -115,7 +115,7 @@ final class Redundancy {
         trouble = trouble.or(() -> unread(groups));
         var limit = Optional.of(
                         uncounted
-                                ? "the endpoint in use may have no spare"
+                                ? "the endpoint in use may be a single point of failure"
                                 : groups.getFirst().words())
                 .filter(_ -> least == 0 || !known)
                 .or(() -> Optional.of(
@@ -262,24 +262,18 @@ final class Redundancy {
         return instances.getOrDefault(component, Map.of());
     }
 
-    /**
-     * Whether each voter works, by its name, or its URL in an existing etcd. If too many seem to have failed for a quorum that is proven,
-     * some of them work, and it is unknown which.
-     */
+    /** Whether each voter works, by its name, or its URL in an existing etcd. */
     private Map<String, Optional<Boolean>> voters() {
         var voters = new HashMap<String, Optional<Boolean>>();
-        for (var member : Verdict.voters(status)) {
-            voters.put(
-                    member.name(),
-                    member.healthy().isEmpty() && isGone(member.name()) ? Optional.of(false) : member.healthy());
+        var members = Verdict.voters(status);
+        // If the API serves while no member's host answers, the fault is in kha's way to those hosts.
+        boolean hidden = serves() && members.stream().allMatch(member -> isGone(member.name()));
+        for (var member : members) {
+            boolean gone = member.healthy().isEmpty() && !hidden && isGone(member.name());
+            voters.put(member.name(), gone ? Optional.of(false) : member.healthy());
         }
         for (var url : cluster.etcd().existing().map(it -> it.endpoints()).orElse(List.of())) {
             voters.put(url, Optional.ofNullable(told(Leader.ETCD).get(url)));
-        }
-        var failed = Optional.of(false);
-        if ((serves() || voters.containsValue(Optional.of(true)))
-                && 2 * Collections.frequency(voters.values(), failed) >= voters.size()) {
-            voters.replaceAll((_, works) -> works.filter(it -> it));
         }
         return voters;
     }

@@ -78,6 +78,12 @@ final class SavedPlanCheck {
             return Lists.concat(List.of(Failures.ofPlan(errors.getFirst())), errors.subList(1, errors.size()));
         }
         var wording = saved.cluster().wording();
+        if (PlanInternals.touchesKured(now) && !PlanInternals.touchesKured(saved)) {
+            var why = otherBuild(saved)
+                    + "an apply now has to take or release kured's lock, which the saved plan does not show";
+            return List.of(Failures.of(
+                    ErrorCode.STALE_PLAN, saved.cluster().name(), "plan", why, FailureRemedies.REVIEW, wording));
+        }
         var held = new SavedPlanCheck(saved, now);
         return now.steps().stream()
                 .flatMap(step -> planner.ops(step).stream()

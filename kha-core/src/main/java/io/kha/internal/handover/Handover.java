@@ -1,8 +1,9 @@
 package io.kha.internal.handover;
 
+import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.Plan;
 import io.kha.PlannedOp;
+import io.kha.PlannedStep;
 import io.kha.internal.handover.Receiver.Answer;
 import io.kha.internal.handover.Receiver.Keys;
 import io.kha.internal.handover.Receiver.Room;
@@ -98,17 +99,14 @@ public final class Handover {
 
     private final Map<String, File> files = new HashMap<>();
     private final Map<Host, Peer> peers = new HashMap<>();
-    private final List<String> addresses;
+    private final List<Host> hosts;
     private final LongSupplier nanos;
     private final Link link;
     private int failures;
     private boolean announced;
 
-    public Handover(Plan plan) {
-        this(
-                UsedPorts.include(plan.cluster(), PORT) ? Map.of() : needs(plan),
-                plan.cluster().hosts(),
-                System::nanoTime);
+    public Handover(Cluster cluster, List<PlannedStep> steps) {
+        this(UsedPorts.include(cluster, PORT) ? Map.of() : needs(steps), cluster.hosts(), System::nanoTime);
     }
 
     /** @param needs the names of the hosts that need a file, once for each operation, by its digest */
@@ -120,17 +118,14 @@ public final class Handover {
                 names.addAll(needing);
             }
         });
-        this.addresses = hosts.stream()
-                .filter(host -> names.contains(host.name()))
-                .map(Host::address)
-                .toList();
+        this.hosts = hosts.stream().filter(host -> names.contains(host.name())).toList();
         this.nanos = nanos;
         this.link = new Link(nanos);
     }
 
-    private static Map<String, List<String>> needs(Plan plan) {
+    private static Map<String, List<String>> needs(List<PlannedStep> steps) {
         var needs = new HashMap<String, List<String>>();
-        for (var step : plan.steps()) {
+        for (var step : steps) {
             for (var op : step.ops()) {
                 if (isHandedOn(op)) {
                     needs.computeIfAbsent(op.sha256(), _ -> new ArrayList<>()).add(step.host());
@@ -153,8 +148,9 @@ public final class Handover {
                 && files.containsKey(local.sha256());
     }
 
-    List<String> addresses() {
-        return addresses;
+    /** The hosts that may serve and fetch. */
+    public List<Host> hosts() {
+        return hosts;
     }
 
     void obtain(Share share, Op op, Receiver receiver) throws IOException, InterruptedException {

@@ -34,7 +34,7 @@ public record Share(Handover handover, Host host, Consumer<String> warn, Runnabl
 
     /** The addresses that a server lets in. */
     public List<String> peers() {
-        return handover.addresses();
+        return handover.hosts().stream().map(Host::address).toList();
     }
 
     /** Gets the file of a covered operation onto the host. May wait for a transfer that is under way on another host. */

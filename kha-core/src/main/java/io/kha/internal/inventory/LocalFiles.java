@@ -61,7 +61,7 @@ public final class LocalFiles implements AutoCloseable {
         return Optional.of(etcdReleases.get(FileVersion.of(program))).filter(note -> !note.isEmpty());
     }
 
-    /** From 3.5 on, each release of etcd is built with the module of its API in the same version. */
+    /** etcd 3.5 and 3.6 name the module of their API in their own version. 3.7 is built in a Go workspace, and names none. */
     private static Optional<String> readEtcdRelease(Path program) {
         try (var in = Files.newInputStream(program)) {
             return GoModules.release(in, "go.etcd.io/etcd/api/v3");

@@ -43,8 +43,12 @@ record Breakdown(String program, boolean started, String attempt, boolean sure, 
         return attempt.matches(".*/([2-9]|\\d{2,})\\.log");
     }
 
-    /** What is the same each time. The kubelet reports a missing image in two wordings by turns. */
+    /**
+     * What is the same each time. The kubelet reports a missing image in two wordings by turns. An error that may have ended nothing counts
+     * only within one pod: a program can log it at every start, and an upgrade starts it anew in the old pod and in the new one.
+     */
     String kind() {
-        return program + " " + (started ? LastErrors.gist(words) : "");
+        return program + " " + (sure ? "" : attempt.replaceFirst("[^/]*$", ""))
+                + (started ? LastErrors.gist(words) : "");
     }
 }

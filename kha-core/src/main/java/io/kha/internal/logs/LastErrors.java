@@ -40,6 +40,9 @@ public final class LastErrors {
     private static final Pattern UNCONFIGURED = Pattern.compile(
             "(/var/lib/kubelet/config\\.yaml|/etc/kubernetes/(pki/ca\\.crt|kubelet\\.conf)): no such file");
 
+    /** Kubernetes 1.36 and 1.37 log this at every start. It is about a list of metrics' labels, not about a pod's manifest. */
+    private static final String HARMLESS = "The manifest file is empty, ignoring.";
+
     private static final Pattern KLOG_HEAD = Pattern.compile("^[EF]\\d{4} [\\d:.]+ +\\d+ \\S+] ");
 
     private static final Pattern OF_ETCD =
@@ -57,7 +60,7 @@ public final class LastErrors {
         this.programs = programs;
         answer.lines()
                 .map(line -> line.split(" ", 3))
-                .filter(words -> words.length == 3)
+                .filter(words -> words.length == 3 && !words[2].endsWith(HARMLESS))
                 .forEach(words -> logs.computeIfAbsent(new Source(words[0], words[1]), _ -> new ArrayList<>())
                         .add(words[2]));
     }

@@ -32,7 +32,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster's definition before validation: null where nothing was set. Immutable. */
@@ -99,7 +98,7 @@ public record Draft(
         next.serviceSubnet = Ip.canonicalNetwork(serviceSubnet.strip());
         next.dnsDomain = dnsDomain.strip().toLowerCase(Locale.ROOT);
         next.leaving = normalised(leaving, change);
-        next.outForRepair = outForRepair.stream().map(this::hostName).distinct().toList();
+        next.outForRepair = outForRepair.isEmpty() ? outForRepair : repairsByName();
         next.ssh = ssh.hosts().isEmpty() ? ssh : loginsByName();
         return next.draft();
     }
@@ -127,21 +126,22 @@ public record Draft(
         return next.draft();
     }
 
-    /** The name of the host with this name or address, which stays when DNS names are resolved; else the word itself. */
-    private String hostName(String word) {
-        return Stream.concat(
-                        hosts().stream().filter(host -> host.name().equals(word)),
-                        hosts().stream()
-                                .filter(host -> Ip.canonical(host.address()).equals(Ip.canonical(word))))
-                .map(Host::name)
-                .findFirst()
-                .orElse(word);
+    /** Names stay when DNS names are resolved. A word of no host stays too, for the checks to find. */
+    private List<String> repairsByName() {
+        var known = new HostWords(normalised(hosts(), host -> host));
+        return outForRepair.stream()
+                .map(word -> known.first(word).map(Host::name).orElse(word))
+                .distinct()
+                .toList();
     }
 
     private static List<Host> normalised(List<Host> hosts, UnaryOperator<Host> change) {
         return hosts.stream()
                 .map(change)
-                .map(h -> new Host(h.name(), Ip.canonical(h.address()), h.port()))
+                .map(h -> {
+                    var address = Ip.canonical(h.address());
+                    return address.equals(h.address()) ? h : new Host(h.name(), address, h.port());
+                })
                 .toList();
     }
 
@@ -216,7 +216,10 @@ public record Draft(
         Map<String, Host> known = new LinkedHashMap<>();
         hosts.forEach(host -> known.putIfAbsent(host.address(), host));
         hosts.forEach(host -> known.putIfAbsent(host.name(), host));
-        return host -> host.equals(Host.of(host.address())) ? known.getOrDefault(host.address(), host) : host;
+        return host -> {
+            var meant = known.getOrDefault(host.address(), host);
+            return meant.equals(host) || host.equals(Host.of(host.address())) ? meant : host;
+        };
     }
 
     /** The pool of each host that is in one. */

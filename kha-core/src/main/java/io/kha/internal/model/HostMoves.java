@@ -3,17 +3,20 @@ package io.kha.internal.model;
 import io.kha.Host;
 import io.kha.Pool;
 import io.kha.SshLogin;
-import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One change of single hosts, in every list that names them. A word is a host's name or address. */
+/** One change of hosts, in every list that names them. A word is a host's name or address. Each list is passed once for all hosts. */
 public final class HostMoves {
     private final MutableDraft values;
     private final Draft before;
@@ -35,22 +38,23 @@ public final class HostMoves {
 
     public void retire(List<String> words) {
         var hosts = find("host", words, Lists.concat(before.hosts(), before.leaving()));
-        if (!before.etcd().members().isEmpty() && hosts.containsAll(before.etcdMembers())) {
+        if (!before.etcd().members().isEmpty() && Set.copyOf(hosts).containsAll(before.etcdMembers())) {
             // An empty list would move etcd to the masters.
             throw new IllegalArgumentException(
                     "etcd would have no member without " + before.etcdMembers() + "; add another member first");
         }
-        hosts.forEach(host -> leave(host, before, null));
+        leave(hosts, before.poolsByHost(), null);
     }
 
     public void replace(String word, Host replacement) {
         var host = find("host", List.of(word), before.hosts()).getFirst();
-        if (isCalled(host, replacement.name()) || isCalled(host, replacement.address())) {
+        var old = new HostWords(List.of(host));
+        if (old.has(replacement.name()) || old.has(replacement.address())) {
             throw new IllegalArgumentException(
                     "the replacement of " + host + " needs another name and another address,"
                             + " because both are in the cluster for a while; a new machine with the same name and address needs no change of the definition");
         }
-        leave(host, before, replacement);
+        leave(List.of(host), before.poolsByHost(), replacement);
     }
 
     public void takeOutForRepair(List<String> words) {
@@ -58,7 +62,7 @@ public final class HostMoves {
     }
 
     public void bringBack(List<String> words) {
-        var back = names(find("host", words, before.hosts()));
+        var back = Set.copyOf(names(find("host", words, before.hosts())));
         values.outForRepair = before.outForRepair().stream()
                 .filter(name -> !back.contains(name))
                 .toList();
@@ -67,70 +71,89 @@ public final class HostMoves {
     /** Returns the hosts' names. */
     public List<String> forget(List<String> words) {
         var gone = find("leaving host", words, before.leaving());
-        values.leaving =
-                before.leaving().stream().filter(host -> !gone.contains(host)).toList();
-        gone.forEach(host -> setLogin(host, SshLogin.defaults()));
+        values.leaving = before.leaving().stream()
+                .filter(Predicate.not(Set.copyOf(gone)::contains))
+                .toList();
+        setLogins(gone, Map.of());
         return names(gone);
     }
 
     /**
-     * Puts the host that an entry of {@code leaving} stands for in its place. An address that a host still has, or a name that
+     * Puts the hosts that entries of {@code leaving} stand for in their places. An address that a host still has, or a name that
      * has just moved to another address, is left to the checks, because it may be that of a successor.
      */
-    void resolve(Host entry, Draft earlier) {
-        var word = entry.address();
-        var named =
-                before.hosts().stream().filter(host -> host.name().equals(word)).findFirst();
-        boolean moved = named.filter(host -> !host.equals(entry))
-                .flatMap(host -> lookUp(word, Lists.concat(earlier.hosts(), earlier.leaving()))
-                        .filter(old -> !old.address().equals(host.address())))
-                .isPresent();
-        if (moved || (named.isEmpty() && lookUp(word, before.hosts()).isPresent())) {
-            return;
+    void resolve(List<Host> entries, Draft earlier) {
+        var present = new HostWords(before.hosts());
+        var former = new HostWords(Lists.concat(earlier.hosts(), earlier.leaving()));
+        var found = new HashMap<Host, Host>();
+        var gone = new LinkedHashMap<String, Host>();
+        Predicate<Host> stays = host -> !gone.containsKey(host.name());
+        for (var entry : entries) {
+            var word = entry.address();
+            var called = present.all(word).filter(stays).findFirst();
+            var named = called.filter(host -> host.name().equals(word));
+            // A pool may still have the bare name of a host that is gone from the workers.
+            var other = named.filter(host -> !host.equals(entry));
+            boolean moved = other.flatMap(host ->
+                            former.first(word).filter(old -> !old.address().equals(host.address())))
+                    .isPresent();
+            if (!moved && (named.isPresent() || called.isEmpty())) {
+                other.or(() -> former.first(word))
+                        .or(() -> named)
+                        .filter(host ->
+                                named.isPresent() || present.all(host.name()).noneMatch(stays))
+                        .ifPresent(host -> {
+                            found.putIfAbsent(entry, host);
+                            gone.put(host.name(), host);
+                        });
+            }
         }
-        // A pool may still have the bare name of a host that is gone from the workers.
-        var found = named.filter(host -> !host.equals(entry))
-                .or(() -> lookUp(word, Lists.concat(earlier.hosts(), earlier.leaving())))
-                .or(() -> named)
-                .filter(host ->
-                        named.isPresent() || lookUp(host.name(), before.hosts()).isEmpty());
-        found.ifPresent(host -> {
+        if (!gone.isEmpty()) {
             values.leaving = values.leaving.stream()
-                    .map(each -> each.equals(entry) ? host : each)
+                    .map(entry -> found.getOrDefault(entry, entry))
                     .distinct()
                     .toList();
-            leave(host, before.hosts().contains(host) ? before : earlier, null);
-        });
+            var pools = new HashMap<>(earlier.poolsByHost());
+            before.hosts().forEach(pools::remove);
+            pools.putAll(before.poolsByHost());
+            leave(List.copyOf(gone.values()), pools, null);
+        }
     }
 
-    private void leave(Host host, Draft from, @Nullable Host successor) {
+    private void leave(List<Host> hosts, Map<Host, Pool> pools, @Nullable Host successor) {
         var now = values.draft().normalised();
-        UnaryOperator<List<Host>> edit = list ->
-                list.stream().flatMap(entry -> instead(entry, host, successor)).toList();
+        var gone = Set.copyOf(hosts);
+        var called = new HostWords(hosts);
+        // An entry that only refers to a host by a word refers to the successor by a word too.
+        var next = Stream.ofNullable(successor).toList();
+        UnaryOperator<List<Host>> edit = list -> list.stream()
+                .flatMap(entry -> gone.contains(entry)
+                        ? next.stream()
+                        : called.has(entry.address()) && isWord(entry)
+                                ? next.stream().map(it -> isWord(it) ? it : Host.of(it.name()))
+                                : Stream.of(entry))
+                .toList();
         values.masters = edit.apply(now.masters());
         values.workers = edit.apply(now.listedWorkers());
         values.pools = now.pools().stream()
                 .map(pool -> pool.hosts(edit.apply(pool.hosts())))
                 .toList();
         values.etcd = values.etcd.members(edit.apply(now.etcd().members()));
-        values.outForRepair = now.outForRepair().stream()
-                .filter(word -> !isCalled(host, word))
-                .toList();
-        values.leaving = now.leaving().contains(host) ? now.leaving() : Lists.with(now.leaving(), host);
-        var pool = from.poolsByHost().get(host);
-        if (pool != null) {
-            setLogin(host, inherited(now.ssh().hosts().getOrDefault(host.name(), SshLogin.defaults()), pool, host));
+        values.outForRepair =
+                now.outForRepair().stream().filter(word -> !called.has(word)).toList();
+        var listed = new HashSet<>(now.leaving());
+        values.leaving =
+                Lists.concat(now.leaving(), hosts.stream().filter(listed::add).toList());
+        var logins = new HashMap<String, SshLogin>();
+        for (var host : hosts) {
+            var pool = pools.get(host);
+            if (pool != null) {
+                var own = now.ssh().hosts().getOrDefault(host.name(), SshLogin.defaults());
+                logins.put(host.name(), inherited(own, pool, host));
+            }
         }
-    }
-
-    /** An entry that only refers to the host by a word refers to the successor by a word too. */
-    private static Stream<Host> instead(Host entry, Host host, @Nullable Host successor) {
-        if (entry.equals(host)) {
-            return Stream.ofNullable(successor);
-        }
-        return isWord(entry) && isCalled(host, entry.address())
-                ? Stream.ofNullable(successor).map(next -> isWord(next) ? next : Host.of(next.name()))
-                : Stream.of(entry);
+        logins.values().removeIf(SshLogin::isEmpty);
+        setLogins(hosts.stream().filter(pools::containsKey).toList(), logins);
     }
 
     /** A leaving host is in no pool, but has to be reached as before. */
@@ -144,16 +167,16 @@ public final class HostMoves {
         return own.port().or(() -> port).map(login::port).orElse(login);
     }
 
-    private void setLogin(Host host, SshLogin login) {
-        var others = values.ssh.withoutHosts(values.ssh.hosts().keySet().stream()
-                .filter(word -> isCalled(host, word))
-                .toList());
-        values.ssh = login.isEmpty() ? others : others.forHost(host.name(), _ -> login);
+    /** Replaces the logins of these hosts, by whichever word they were given. */
+    private void setLogins(List<Host> hosts, Map<String, SshLogin> logins) {
+        var words = values.ssh.hosts().keySet().stream().filter(new HostWords(hosts)::has);
+        values.ssh = values.ssh.withoutHosts(words.toList()).hosts(logins);
     }
 
     private List<Host> find(String kind, List<String> words, List<Host> hosts) {
+        var known = new HostWords(hosts);
         return words.stream()
-                .map(word -> lookUp(word, hosts).orElseThrow(() -> unknown(kind, word, names(hosts))))
+                .map(word -> known.first(word).orElseThrow(() -> unknown(kind, word, names(hosts))))
                 .toList();
     }
 
@@ -162,24 +185,8 @@ public final class HostMoves {
                 + (known.isEmpty() ? "; it has none" : "; its " + kind + "s are " + String.join(", ", known)));
     }
 
-    private static Optional<Host> lookUp(String word, List<Host> hosts) {
-        var wanted = canonical(word);
-        return Stream.concat(
-                        hosts.stream().filter(host -> host.name().equals(wanted)),
-                        hosts.stream().filter(host -> host.address().equals(wanted)))
-                .findFirst();
-    }
-
-    private static boolean isCalled(Host host, String word) {
-        return lookUp(word, List.of(host)).isPresent();
-    }
-
     private static boolean isWord(Host entry) {
         return entry.equals(Host.of(entry.address()));
-    }
-
-    private static String canonical(String word) {
-        return Ip.canonical(word.strip().toLowerCase(Locale.ROOT));
     }
 
     private static List<String> names(List<Host> hosts) {

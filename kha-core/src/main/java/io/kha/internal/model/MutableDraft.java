@@ -24,6 +24,7 @@ import io.kha.SshLogin;
 import io.kha.internal.util.Lists;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -133,7 +134,10 @@ public final class MutableDraft {
 
     private Draft withLeaving(Draft earlier) {
         var next = new MutableDraft(draft());
-        words.stream().filter(leaving::contains).forEach(word -> new HostMoves(next).resolve(word, earlier));
+        var entries = words.stream().filter(Set.copyOf(leaving)::contains).toList();
+        if (!entries.isEmpty()) {
+            new HostMoves(next).resolve(entries, earlier);
+        }
         return next.draft().normalised();
     }
 

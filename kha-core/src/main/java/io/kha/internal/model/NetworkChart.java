@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 
 /** The networks that a definition can give by name, with their projects' charts. */
 public enum NetworkChart {
-    CILIUM("https://helm.cilium.io", "cilium", "", "kube-system", "1.18.0", "1.20.0"),
-    CALICO("https://docs.tigera.io/calico/charts", "tigera-operator", "v", "tigera-operator", "3.31.0", "3.32.1");
+    CILIUM("https://helm.cilium.io", "cilium", "", "kube-system", "1.18.0", "1.20.0", 20),
+    CALICO("https://docs.tigera.io/calico/charts", "tigera-operator", "v", "tigera-operator", "3.31.0", "3.32.1", 33);
 
     /** From 3.32 on, Calico's CRDs are a chart of their own. */
     public static final String CALICO_CRDS = "crd.projectcalico.org.v1";
@@ -23,7 +23,10 @@ public enum NetworkChart {
     private static final Pattern VERSION =
             Pattern.compile("(?:^|-)v?((?:0|[1-9]\\d{0,3})(?:\\.(?:0|[1-9]\\d{0,3})){2})(?:\\.tgz)?$");
 
-    private static final String CALICO_IMAGES =
+    /** By pkg/components/calico.go of tigera/operator, without those for Windows, FIPS and the gateways. */
+    private static final String CALICO_IMAGES = "calico node third-party-cni-plugins whisker";
+
+    private static final String CALICO_IMAGES_BEFORE_3_33 =
             "apiserver cni csi goldmane kube-controllers node node-driver-registrar pod2daemon-flexvol typha whisker whisker-backend";
 
     private final String repository;
@@ -32,8 +35,17 @@ public enum NetworkChart {
     private final String namespace;
     private final String oldest;
     private final String example;
+    private final int newestMinor;
 
-    NetworkChart(String repository, String chart, String prefix, String namespace, String oldest, String example) {
+    NetworkChart(
+            String repository,
+            String chart,
+            String prefix,
+            String namespace,
+            String oldest,
+            String example,
+            int newestMinor) {
+        this.newestMinor = newestMinor;
         this.example = example;
         this.repository = repository;
         this.chart = chart;
@@ -53,7 +65,16 @@ public enum NetworkChart {
         return Version.parse(oldest);
     }
 
-    /** The last such release that was tried. */
+    /** The last minor version whose values and images kha knows, such as {@code 1.20}. */
+    public String newest() {
+        return oldest().major() + "." + newestMinor;
+    }
+
+    public boolean knows(Version release) {
+        return release.compareTo(oldest()) >= 0 && !release.atLeast(oldest().major(), newestMinor + 1);
+    }
+
+    /** The last release that was tried. */
     public String example() {
         return example;
     }
@@ -111,10 +132,10 @@ public enum NetworkChart {
         var folder = asText(given.path("registry"), "quay.io").replaceFirst("/?$", "/")
                 + asText(given.path("imagePath"), "calico") + "/"
                 + given.path("imagePrefix").asString("");
-        return version(chart)
-                .filter(it -> of(chart).equals(Optional.of(CALICO)) && it.compareTo(CALICO.oldest()) >= 0)
-                .stream()
-                .flatMap(version -> Stream.of(CALICO_IMAGES.split(" ")).map(name -> folder + name + ":v" + version))
+        return version(chart).filter(it -> of(chart).equals(Optional.of(CALICO)) && CALICO.knows(it)).stream()
+                .flatMap(version -> Stream.of(
+                                (version.atLeast(3, 33) ? CALICO_IMAGES : CALICO_IMAGES_BEFORE_3_33).split(" "))
+                        .map(name -> folder + name + ":v" + version))
                 .toList();
     }
 

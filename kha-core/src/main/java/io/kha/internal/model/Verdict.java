@@ -54,7 +54,7 @@ public final class Verdict {
                 && state != State.DEGRADED
                 && findings.stream()
                         .anyMatch(it -> it.is(Kind.UNREAD) && it.diagnostic().isError())) {
-            reason = state == State.UNKNOWN ? reason : "kha could not make all checks";
+            reason = state == State.UNKNOWN ? reason : "kha could not run all checks";
             state = State.UNKNOWN;
         }
         return new Health(

@@ -188,7 +188,7 @@ public final class PodTrouble {
                         "the pod does not start", pod.text("status", "message") + "\n" + said(_ -> true), READ));
     }
 
-    private static final String READ = "correct what the message names; `kubectl describe pod` has more";
+    private static final String READ = "fix the cause in this message; `kubectl describe pod` has more";
 
     private static String placing(String why) {
         if (why.contains("Insufficient")) {

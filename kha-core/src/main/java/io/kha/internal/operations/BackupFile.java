@@ -178,7 +178,7 @@ record BackupFile(BackupContents contents, long bytes) {
     private static JsonNode about(InputStream in) throws IOException {
         var text = new String(in.readNBytes(16 << 20), StandardCharsets.UTF_8);
         try {
-            if (!JsonSize.fits(text, Runtime.getRuntime().maxMemory())) {
+            if (!JsonSize.fits(JSON, text, Runtime.getRuntime().maxMemory())) {
                 throw new IOException("its " + ABOUT + " is too large for the Java heap");
             }
             return JSON.readTree(text);

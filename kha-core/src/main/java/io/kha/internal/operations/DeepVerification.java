@@ -69,7 +69,7 @@ public final class DeepVerification {
         try (target) {
             deep.run();
         } catch (KhaException | UnknownRead e) {
-            var what = "the checks with pods could not be made: " + e.getMessage();
+            var what = "the checks that need test pods could not run: " + e.getMessage();
             stopped = List.of(new Finding(
                     AGAIN.to(Diagnostic.finding(Diagnostic.Severity.ERROR, PODS, "", what, ""), Wording.JAVA)
                             .withCode(Diagnostics.code(e, ErrorCode.UNKNOWN))));

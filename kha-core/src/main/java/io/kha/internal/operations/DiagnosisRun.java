@@ -159,7 +159,7 @@ public record DiagnosisRun(
         try {
             return inventory.get();
         } catch (KhaException e) {
-            missing.add("the checks were made without the definition's binaries and images: " + e.getMessage());
+            missing.add("the checks ran without the definition's binaries and images: " + e.getMessage());
             return Inventory.EMPTY;
         }
     }

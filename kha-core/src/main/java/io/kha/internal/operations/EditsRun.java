@@ -142,11 +142,13 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
                 .map(it -> file(it).mode(first.mode()).mastersOnly(true))
                 .flatMap(file -> FoundNodes.ifValid(cluster, c -> c.system(s -> s.file(path, file))));
         if (added.isEmpty()) {
-            var why = alike ? "system.files cannot have it" : "it differs between the masters, or is not root's";
-            warnings.accept(
-                    Diagnostic.warning("masters", "not imported: " + path, "give it to a new master before it joins")
-                            .withDetail(", ", "because " + why)
-                            .withCode(ErrorCode.DRIFT));
+            var why = alike
+                    ? "system.files does not allow this file"
+                    : "it differs between the masters, or is not owned by root";
+            warnings.accept(Diagnostic.warning(
+                            "masters", "not imported: " + path, "copy the file to each new master before it joins")
+                    .withDetail(", ", "because " + why)
+                    .withCode(ErrorCode.DRIFT));
         }
         return added.orElse(cluster);
     }

@@ -136,7 +136,7 @@ public final class Histories {
                     .get(Ownership.CLAIM);
             return fleet;
         } catch (UnknownRead u) {
-            var why = u.why() == UnknownRead.Why.UNREACHABLE && u.getCause() != null
+            var why = u.words().isEmpty() && u.getCause() != null
                     ? ". " + u.getCause().getMessage()
                     : "";
             throw u.code()

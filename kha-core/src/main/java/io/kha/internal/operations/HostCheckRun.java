@@ -254,10 +254,7 @@ public final class HostCheckRun {
 
     private void unknown(UnknownRead e) {
         if (untried.add(e.host())) {
-            var reason = e.reason();
-            if (e.getCause() instanceof TransportException cause) {
-                reason += ": " + cause.reason();
-            }
+            var reason = e.getCause() instanceof TransportException cause ? cause.reason() : e.reason();
             add(
                     e.code(),
                     Diagnostic.finding(

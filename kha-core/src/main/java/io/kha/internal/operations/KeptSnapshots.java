@@ -36,7 +36,7 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
                     fleet,
                     cluster.masters(),
                     ErrorCode.HOST_LEFT_OUT,
-                    "no master of " + cluster.name() + " answers",
+                    ErrorCodes.noMaster(fleet),
                     Remedy.REACH.on(cluster.masters()).as("make one reachable, then list the snapshots again"));
         }
         Where.mastersAndEtcd(cluster).stream()

@@ -48,7 +48,8 @@ public record RunningVersions(List<Version> masters, Map<Host, Version> workers,
             }
         }
         if (masters.isEmpty()) {
-            ErrorCodes.requireAnswers(fleet, cluster.masters(), "no master that answers tells the running version");
+            ErrorCodes.requireAnswers(
+                    fleet, cluster.masters(), "no reachable master reports the running Kubernetes version");
         }
         var kept = fleet.answering(nodes).stream()
                 .anyMatch(node -> Known.orElse(() -> KubeletSkew.wasAdopted(fleet.seen(node)), false));

@@ -66,7 +66,7 @@ final class Lines implements Consumer<Event> {
     /** The outcome has a failure's whole output, and callers print that. */
     static String brief(Event.Failed failed) {
         return failed.what().strip().lines().count() > FEW_LINES
-                ? "the result of the run has the output"
+                ? "the output is shown in the result at the end of the run"
                 : failed.what();
     }
 

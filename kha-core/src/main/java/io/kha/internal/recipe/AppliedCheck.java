@@ -54,7 +54,7 @@ final class AppliedCheck extends NamedCheck implements ClassifyingCheck {
         }
         var what = "the definition has edits that are not applied: " + Lists.few(edited);
         var remedy = rotate
-                ? Remedies.of("to switch to the given CA, use ", Remedy.ROTATE)
+                ? Remedies.of("to switch to the definition's CA, use ", Remedy.ROTATE)
                 : Remedy.APPLY.as("apply a plan");
         return List.of(new Finding(warning(fleet, "", what, remedy), Kind.UNAPPLIED));
     }

@@ -19,8 +19,10 @@ import io.kha.internal.util.Lists;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What a plan begins with: its purpose or the edits since the last apply, then what is found on the hosts, then what will be felt. */
@@ -84,7 +86,7 @@ public final class Highlights {
                 var begun = named(history.newest().orElseThrow());
                 return Lists.with(
                         ValueEdits.in(since, plan.fleet()),
-                        said("unfinished", begun + " is unfinished, and had another definition"));
+                        said("unfinished", begun + " is unfinished, and used a different definition"));
             }
             var seen = seenOnHosts(plan, hosts);
             var none = said(
@@ -170,25 +172,31 @@ public final class Highlights {
     private static List<Highlight> reverted(List<Highlight> edits, NormalForm wanted, History history, Fleet fleet) {
         var ended = history.entries().stream().filter(History.Entry::ended).toList();
         // A host that has left is dropped from that list as a matter of course, and nobody names one there by mistake.
+        var leaving = fleet.cluster().leaving().stream()
+                .flatMap(host -> Stream.of(host.name(), host.address()))
+                .collect(Collectors.toSet());
         var open = edits.stream()
                 .filter(edit -> !edit.subject().startsWith("leaving"))
                 .map(Highlight::subject)
                 .filter(key -> !key.endsWith(".holdWorkers") && !key.endsWith(".holdVersion")) // a hold is meant to end
                 .filter(key -> !key.startsWith("outForRepair")) // and so is a repair
-                .filter(key -> fleet.cluster().leaving().stream()
-                        .noneMatch(host -> key.endsWith("." + host.name()) || key.endsWith("." + host.address())))
+                .filter(key -> dots(key).noneMatch(at -> leaving.contains(key.substring(at + 1))))
                 .collect(Collectors.toSet());
         var back = new ArrayList<List<Highlight>>();
-        var undone = new ArrayList<String>();
+        var undone = new HashSet<String>();
         for (int at = 0; at + 1 < ended.size() && !open.isEmpty(); at++) {
             var former = ended.get(at + 1).form();
             back.add(Edits.between(former, ended.get(at).form()).stream()
                     .filter(edit -> open.contains(edit.subject()))
                     .toList());
             if (!back.get(at).isEmpty()) {
-                var differing = Edits.between(former, wanted);
+                var differing = Edits.between(former, wanted).stream()
+                        .map(Highlight::subject)
+                        .collect(Collectors.toSet());
+                // A setting that is a word in one definition and a map in another differs at several depths.
+                var above = differing.stream().flatMap(Highlights::andAbove).collect(Collectors.toSet());
                 open.stream()
-                        .filter(key -> differing.stream().noneMatch(edit -> overlap(key, edit.subject())))
+                        .filter(key -> !above.contains(key) && andAbove(key).noneMatch(differing::contains))
                         .forEach(undone::add);
                 undone.forEach(open::remove);
             }
@@ -200,9 +208,13 @@ public final class Highlights {
         return found;
     }
 
-    /** A setting that is a word in one definition and a map in another differs at several depths. */
-    private static boolean overlap(String path, String other) {
-        return (path + ".").startsWith(other + ".") || other.startsWith(path + ".");
+    /** A path, and those of the maps that it is in. */
+    private static Stream<String> andAbove(String path) {
+        return Stream.concat(Stream.of(path), dots(path).mapToObj(at -> path.substring(0, at)));
+    }
+
+    private static IntStream dots(String path) {
+        return IntStream.range(0, path.length()).filter(at -> path.charAt(at) == '.');
     }
 
     /** Without a history, the hosts still tell their version and endpoint, and which of them come and go. */

@@ -66,10 +66,7 @@ final class KuredReview {
                 Remedies.of("allow time for kured's reboots")));
     }
 
-    /**
-     * Whether to look for a lock that kha has left, which costs a request. The history tells of a failed apply, whose node a renewal does not
-     * bring back. It does not tell of a failed renewal, so every other renewal looks.
-     */
+    /** Whether to look for a lock that kha has left, which costs a request. */
     private static boolean mayRelease(Draft plan) {
         boolean followsFailure = Known.orElse(
                 () -> History.of(plan.fleet())
@@ -77,9 +74,12 @@ final class KuredReview {
                         .filter(last -> !last.ended())
                         .isPresent(),
                 false);
-        return followsFailure != RenewalRecipe.is(plan.recipe())
-                && plan.fleet().advisory().answers(Fleet.API)
-                && !stopsAll(plan);
+        boolean renews = RenewalRecipe.is(plan.recipe());
+        // A renewal does not bring back the node of a failed apply, so it has to leave that lock.
+        boolean ofApply = followsFailure && !renews;
+        // The history does not tell of a failed renewal, so any renewal may follow one.
+        boolean ofRenewal = renews && !followsFailure;
+        return (ofApply || ofRenewal) && plan.fleet().advisory().answers(Fleet.API) && !stopsAll(plan);
     }
 
     /** A renewal goes on with one of two masters, but kha writes to the API only with the locks of most. It would wait in vain. */

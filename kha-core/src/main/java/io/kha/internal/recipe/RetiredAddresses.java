@@ -127,7 +127,7 @@ final class RetiredAddresses {
                     .filter(user -> user.loses(goes, stays))
                     .toList();
         } catch (UnexpectedAnswer e) {
-            var what = "kha cannot tell which workloads use an address that this plan retires: " + e.what();
+            var what = "kha cannot tell which workloads use an address that this plan removes: " + e.what();
             problems.add(Reported.warning(fleet, "network", what, Remedies.of("check them yourself")));
             return List.of();
         }

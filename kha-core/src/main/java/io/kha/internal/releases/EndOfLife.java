@@ -40,7 +40,8 @@ public final class EndOfLife {
             Map.entry("1.34", "2026-10-27"),
             Map.entry("1.35", "2027-02-28"),
             Map.entry("1.36", "2027-06-28"),
-            Map.entry("1.37", "2027-10-28"));
+            Map.entry("1.37", "2027-10-28"),
+            Map.entry("1.38", "2028-02-28"));
 
     private EndOfLife() {}
 

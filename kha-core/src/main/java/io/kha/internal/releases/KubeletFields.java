@@ -8,9 +8,6 @@ import java.util.stream.Collectors;
 
 /** The fields of a KubeletConfiguration with their types. A field that is not listed may be a newer one. */
 public final class KubeletFields {
-    /** The release of Kubernetes that {@code kubelet-fields.txt} describes. */
-    public static final String RELEASE = "1.37";
-
     public static final String ROOT = "KubeletConfiguration";
 
     private static final Map<String, Map<String, String>> TYPES =

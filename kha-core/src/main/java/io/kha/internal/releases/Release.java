@@ -21,8 +21,8 @@ public record Release(Version version) {
     /** The oldest minor version that kha installs. */
     public static final int OLDEST = 7;
 
-    /** The newest minor version that was released when kha was. Newer ones are installed like this one. */
-    public static final int NEWEST = 37;
+    /** The newest minor version that was released when kha was. No rule begins after it. */
+    public static final int NEWEST = 38;
 
     /** The versions of kubeadm's documents, each with the minor version from which on it is used. */
     private static final NavigableMap<Integer, String> DOCUMENTS = new TreeMap<>(Map.of(
@@ -44,6 +44,14 @@ public record Release(Version version) {
     /** The release of a cluster. */
     public static Release of(Cluster cluster) {
         return new Release(cluster.kubernetes());
+    }
+
+    /**
+     * Whether kha knows this release. A newer one is installed like the newest known one, and lacks what that has dropped. But it may
+     * accept and bring more, so kha's lists of such things are no reason to refuse or to advise.
+     */
+    public boolean isKnown() {
+        return !since(NEWEST + 1);
     }
 
     /** This version, or the newest known one if that is newer. */
@@ -238,9 +246,18 @@ public record Release(Version version) {
         return since(22);
     }
 
-    /** The minor version of a stacked etcd. */
+    /** The minor version of a stacked etcd; the oldest possible one if the release is not known. */
     public String stackedEtcd() {
         return since(37) ? "3.7" : since(34) ? "3.6" : "3.5";
+    }
+
+    /** Whether kubeadm may install this minor version of etcd, such as 3.7. */
+    public boolean mayStack(String etcd) {
+        var known = stackedEtcd();
+        return etcd.equals(known)
+                || (!isKnown()
+                        && etcd.matches("3\\.\\d{1,2}")
+                        && Integer.parseInt(etcd.substring(2)) > Integer.parseInt(known.substring(2)));
     }
 
     /** Whether {@code kubeadm upgrade node} has preflight checks that can be ignored. */
@@ -406,11 +423,6 @@ public record Release(Version version) {
     /** Whether kubelets refuse cgroups of version 1, unless their configuration allows them. */
     public boolean refusesCgroups1() {
         return since(35);
-    }
-
-    /** Whether kubelets take the cgroup driver only from the container runtime, and refuse the field in their configuration. */
-    public boolean runtimeTellsDriver() {
-        return since(38);
     }
 
     /** The flags of a kubelet that are the same on every host, for releases in which kubelets are configured by flags. */

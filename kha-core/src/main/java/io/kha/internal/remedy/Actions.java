@@ -95,6 +95,7 @@ final class Actions {
 
             case REACH -> on(manual("make-reachable"), first);
             case FIX_LOGIN -> on(manual("fix-login"), first);
+            case OTHER_USER -> manual("fix-login"); // no edit, because the name comes from the host
             case KEEP_OFF -> manual("keep-off");
             case REPAIR_DISK -> manual("repair-disk");
             case ALLOW_EVICTION -> manual("allow-eviction");

@@ -34,6 +34,7 @@ public enum Remedy {
     MERGE_SETTINGS("give the cluster the settings `%s`", "merge `%s` into the definition"),
     ACCEPT_LOSSES("plan = plan.acceptingLosses(%s);", "--accept-loss %s"),
     ACCEPT_ALL_LOSSES("plan = plan.acceptingAllLosses(\"%s\");", "--confirm %s"),
+    NO_HANDOVER("Ssh.withoutHandover()", "--no-handover"),
     SAVE_PLAN("Plan.toJson", "kha plan --out"),
     TAKE_OVER("Kha.takeOver", "kha take-over"),
     TAKE_OVER_AGAIN("call takeOver again", "run `kha take-over` again"),
@@ -88,6 +89,9 @@ public enum Remedy {
 
     // SSH authentication
     USER("Ssh.as in the program", "`ssh: {user: NAME}`"),
+    OTHER_USER(
+            "log in with Ssh.as(\"%1$s\"), or give the cluster .ssh(s -> s.user(\"%1$s\"))",
+            "pass `--user %1$s`, or write `ssh: {user: %1$s}` in the definition"),
     PASSWORDS("to Ssh in the program", "in KHA_SSH_PASSWORD, KHA_SSH_PASSPHRASE or KHA_SUDO_PASSWORD"),
     SUDO("Ssh.as(user), which uses sudo", "--user NAME"),
     SUDO_PASSWORD("set one", "set KHA_SUDO_PASSWORD"),

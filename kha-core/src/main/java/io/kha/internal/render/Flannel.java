@@ -65,9 +65,9 @@ public final class Flannel {
             return FORMER.getOrDefault(current, current);
         }
 
-        /** Whether the tag is that of a release which is known to serve /readyz: 0.28.11 or later. */
+        /** Whether the tag is that of a release which is known to serve /readyz: 0.28.9 to 0.29. A pod of another might never be Ready. */
         private static boolean hasReadiness(String image) {
-            return image.matches(".*:v?0\\.(28\\.(1[1-9]|[2-9]\\d)|(29|[3-9]\\d)\\.\\d+)(@.*)?");
+            return image.matches(".*:v?0\\.(28\\.(9|\\d\\d)|29\\.\\d+)(@.*)?");
         }
     }
 

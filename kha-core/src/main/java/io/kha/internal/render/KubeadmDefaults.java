@@ -51,8 +51,8 @@ final class KubeadmDefaults {
     }
 
     /** Default fields of the KubeletConfiguration. */
-    static Map<String, Object> kubelet(Cluster cluster, String cgroupDriver) {
-        return Release.of(cluster).runtimeTellsDriver() ? Map.of() : Map.of("cgroupDriver", cgroupDriver);
+    static Map<String, Object> kubelet(String cgroupDriver) {
+        return Map.of("cgroupDriver", cgroupDriver);
     }
 
     /** Default fields of the KubeProxyConfiguration. */
@@ -71,7 +71,7 @@ final class KubeadmDefaults {
                         flags(cluster, host, component).keySet().stream().map(flag -> name(component, flag)));
         var bound = OwnUrls.bound(cluster).stream().map(component -> name(component, OwnUrls.ADDRESS));
         var fields = Stream.concat(
-                unsaid(KUBELET, kubelet(cluster, ""), cluster.kubeadm().kubelet()),
+                unsaid(KUBELET, kubelet(""), cluster.kubeadm().kubelet()),
                 unsaid(KUBE_PROXY, kubeProxy(cluster), cluster.kubeadm().kubeProxy()));
         return "# chosen by kha, not by the definition: "
                 + Stream.concat(Stream.concat(flags, bound), fields).sorted().collect(Collectors.joining(" ")) + "\n";

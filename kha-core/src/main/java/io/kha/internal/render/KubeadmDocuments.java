@@ -173,11 +173,6 @@ public final class KubeadmDocuments {
                         component(cluster, api, Component.SCHEDULER, flags(cluster, master, Component.SCHEDULER)));
     }
 
-    /** Whether kubelets take the cgroup driver only from the container runtime, which then must be able to report it. */
-    public static boolean runtimeTellsDriver(Cluster cluster) {
-        return Release.of(cluster).runtimeTellsDriver();
-    }
-
     /** The client URLs of etcd's members, for the apiservers. */
     public static List<String> etcdEndpoints(Cluster cluster) {
         if (cluster.etcd().existing().isPresent()) {
@@ -235,7 +230,7 @@ public final class KubeadmDocuments {
 
     private static Tree kubelet(Cluster cluster, String cgroupDriver) {
         return Tree.of("kubelet.config.k8s.io/v1beta1", "KubeletConfiguration")
-                .over(KubeadmDefaults.kubelet(cluster, cgroupDriver))
+                .over(KubeadmDefaults.kubelet(cgroupDriver))
                 .over(KubeletServing.isAdded(cluster) ? KubeletServing.fields() : Map.of())
                 .over(ProtectiveValues.kubelet(cluster));
     }

@@ -116,7 +116,7 @@ public final class NodeFlags {
                     .set("clusterDNS", dns(cluster).map(List::of))
                     .set("clusterDomain", cluster.dnsDomain())
                     .set("resolvConf", found.resolver())
-                    .over(KubeadmDefaults.kubelet(cluster, found.cgroupDriver()))
+                    .over(KubeadmDefaults.kubelet(found.cgroupDriver()))
                     .over(cluster.hardening().isPresent() ? SPELLED_OUT : Map.of());
             return Map.of(KUBELET, Yaml.write(fields.over(PoolKubelet.fields(cluster, host))));
         }

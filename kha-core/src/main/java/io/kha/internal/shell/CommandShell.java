@@ -1,5 +1,6 @@
 package io.kha.internal.shell;
 
+import io.kha.Wording;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import io.kha.transport.Tunnel;
@@ -94,6 +95,9 @@ public final class CommandShell extends ProcessShell {
                         "the command that connects to the host uses a terminal, which changes bytes: remove its option -t");
             }
         } catch (ExecutionException | TimeoutException e) {
+            if (e.getCause() instanceof OtherUserException asked) {
+                throw asked;
+            }
             var late = e instanceof TimeoutException ? " within " + time.toSeconds() + " s" : "";
             var why = complaint(pipe, said);
             throw new TransportException(kind.apply(why), name(), failure + late + ": " + why, e);
@@ -106,13 +110,16 @@ public final class CommandShell extends ProcessShell {
     }
 
     /** Skips banners up to a line that ends with the mark, and returns the first byte of its line end. */
-    private static int afterMark(InputStream out, LastBytes skipped) throws IOException {
+    private int afterMark(InputStream out, LastBytes skipped) throws IOException {
         var last = " ".repeat(MARK.length());
         for (int b; (b = out.read()) >= 0; last = last.substring(1) + (char) b) {
             if (last.equals(MARK) && (b == '\n' || b == '\r')) {
                 return b;
             }
             skipped.add(new byte[] {(byte) b}, 0, 1);
+            if (b == '\n' && out.available() == 0) {
+                OtherUserException.check(name(), skipped.text(), Wording.JAVA);
+            }
         }
         throw new EOFException("end of output");
     }

@@ -28,7 +28,7 @@ public final class Elevation {
 
     private final boolean sudo;
     private final @Nullable Secret password;
-    private final Wording wording;
+    final Wording wording;
 
     private Elevation(boolean sudo, @Nullable Secret password, Wording wording) {
         this.wording = wording;

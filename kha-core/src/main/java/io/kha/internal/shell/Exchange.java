@@ -1,5 +1,6 @@
 package io.kha.internal.shell;
 
+import io.kha.Wording;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.io.EOFException;
@@ -27,6 +28,7 @@ final class Exchange implements AutoCloseable {
     private static final long TOTAL_LIMIT = 64 << 20;
 
     private final ShellHost host;
+    private final Wording wording;
     private final Pipe pipe;
     private final ScriptInput input;
     private final SectionReader reader;
@@ -44,8 +46,9 @@ final class Exchange implements AutoCloseable {
     /** The last element of the queue: the output has ended, with the reason if it broke. */
     private record End(@Nullable IOException cause) {}
 
-    Exchange(ShellHost host, Pipe pipe, String mark, ScriptInput input, boolean endInput) {
+    Exchange(ShellHost host, Wording wording, Pipe pipe, String mark, ScriptInput input, boolean endInput) {
         this.host = host;
+        this.wording = wording;
         this.pipe = pipe;
         this.input = input;
         this.reader = new SectionReader(pipe.out(), mark, BODY_LIMIT);
@@ -59,11 +62,14 @@ final class Exchange implements AutoCloseable {
      * Returns the next section.
      *
      * @return null if none arrived in time
-     * @throws TransportException if the output has ended or is too large
+     * @throws TransportException if the output has ended, is too large, or asks for another user
      */
     @Nullable
     Section next(long millis) throws TransportException, InterruptedException {
         Object next = taken.isEmpty() ? queue.poll(millis, TimeUnit.MILLISECONDS) : taken.remove();
+        if (received == 0 && (next == null || next instanceof End)) {
+            OtherUserException.check(host.name(), reader.noise(), wording);
+        }
         switch (next) {
             case Sections several -> {
                 taken.addAll(several.list());
@@ -91,7 +97,7 @@ final class Exchange implements AutoCloseable {
                     Kind.REFUSED,
                     host.name(),
                     e.getMessage()
-                            + "; the end of the file was not sent, so the host has no incomplete file, but images may be partly loaded",
+                            + "; kha aborted the upload, which leaves no partial file on the host, but may leave images partly loaded",
                     e);
         }
         return null;

@@ -247,14 +247,14 @@ public final class ShellConnection implements Connection {
     private Exchange ask(Script script, String mark) throws InterruptedException {
         Elevation.Start start = elevation.startInline(script.bytes());
         var input = new ScriptInput(List.of(start.before()), List.of());
-        return new Exchange(host, host.start(start.commandLine()), mark, input, true);
+        return new Exchange(host, elevation.wording, host.start(start.commandLine()), mark, input, true);
     }
 
     private Exchange start(Script script, String mark, boolean endInput) throws InterruptedException {
         byte[] bytes = script.bytes();
         Elevation.Start start = elevation.start(bytes.length);
         var input = new ScriptInput(List.of(start.before(), bytes), script.payload());
-        return new Exchange(host, host.start(start.commandLine()), mark, input, endInput);
+        return new Exchange(host, elevation.wording, host.start(start.commandLine()), mark, input, endInput);
     }
 
     /** Explains why a script did not start: the connection broke, or the host refused. */

@@ -2,6 +2,7 @@ package io.kha.internal.step;
 
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
+import io.kha.Fix;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Wording;
@@ -88,17 +89,22 @@ public final class ErrorCodes {
             return remedies.isEmpty() ? otherwise.exception(what) : remedies.exception(otherwise, wording, what);
         }
         var lines = causes.stream().map(it -> "\n  - " + it.getMessage()).collect(Collectors.joining());
-        var message = what + (remedies.isEmpty() ? "" : ": " + remedies.text(wording)) + Shown.lines(lines);
-        return causedBy(causes, message, it -> forSilent(it, remedies, wording));
+        // Hosts that refuse the login are reachable already.
+        var help = remedies.when(!actions(remedies, wording).allMatch(Remedy.REACH::is)
+                || !causes.stream().allMatch(it -> it.code().equals(ErrorCode.AUTHENTICATION_FAILED)));
+        var message = what + (help.isEmpty() ? "" : ": " + help.text(wording)) + Shown.lines(lines);
+        return causedBy(causes, message, it -> forSilent(it, help, wording));
+    }
+
+    private static Stream<Fix.Action> actions(Remedies remedies, Wording wording) {
+        return remedies.fixes(wording).stream().flatMap(it -> it.actions().stream());
     }
 
     /** Bringing the host back comes first, unless the help has that already. */
     private static Diagnostic forSilent(Diagnostic host, Remedies remedies, Wording wording) {
         var back = host.code().retryable() ? Remedy.REACH : Remedy.FIX_LOGIN;
         boolean fits = host.code().retryable() || host.code().equals(ErrorCode.AUTHENTICATION_FAILED);
-        boolean has = remedies.fixes(wording).stream()
-                .flatMap(it -> it.actions().stream())
-                .anyMatch(back::is);
+        boolean has = actions(remedies, wording).anyMatch(back::is);
         var first = host.remedies().isEmpty() ? back.on(host.where()).when(fits && !has) : Remedies.of(host);
         return first.or(remedies).to(host, wording).withHosts(List.of(host.where()));
     }
@@ -119,8 +125,14 @@ public final class ErrorCodes {
         var remedies = some
                 ? Remedy.APPLY.as("apply a plan first").orAfter(", ", "or check the masters")
                 : Remedy.REACH.on(cluster.masters()).as("make one reachable, then try again");
-        var what = "no master of " + cluster.name() + (some ? " that answers has " + thing : " answers");
+        var what = some ? "no master of " + cluster.name() + " that answers has " + thing : noMaster(fleet);
         return lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, what, remedies);
+    }
+
+    /** Says that no master could be read. */
+    public static String noMaster(Fleet fleet) {
+        return "no master of " + fleet.cluster().name()
+                + (fleet.cluster().masters().stream().anyMatch(fleet::refuses) ? " can be accessed" : " answers");
     }
 
     public static KhaException causedBy(

@@ -3,8 +3,12 @@ package io.kha.internal.userfiles;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.util.LazySchemas;
+import io.kha.internal.util.SecretRule;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
@@ -18,7 +22,33 @@ public final class ManifestSecrets {
         }
     }
 
+    /** The names of a manifest's objects, and all that {@link SecretRule} finds in them. */
+    public record Suspected(List<String> objects, List<String> secrets) {
+        @Override
+        public String toString() {
+            return objects.toString();
+        }
+    }
+
+    /** Every call masks these secrets, and the search takes seconds in a large manifest. An entry goes at the first call after the last definition with its text. */
+    private static final Map<String, Suspected> SUSPECTED = Collections.synchronizedMap(new WeakHashMap<>());
+
     private ManifestSecrets() {}
+
+    public static Suspected suspected(String manifest) {
+        var known = SUSPECTED.get(manifest);
+        if (known == null) { // outside the map's lock, so that other clusters do not wait
+            var names = new ArrayList<String>();
+            var secrets = new ArrayList<String>();
+            eachObject(manifest, object -> {
+                names.add(asText(object.at("/metadata/name")));
+                secrets.addAll(SecretRule.inTree("", object));
+            });
+            known = new Suspected(List.copyOf(names), List.copyOf(secrets));
+            SUSPECTED.put(manifest, known);
+        }
+        return known;
+    }
 
     /** Returns the values of all Secrets in the manifest of a valid cluster. */
     public static List<Found> in(String manifest) {

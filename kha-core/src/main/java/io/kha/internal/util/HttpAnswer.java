@@ -125,7 +125,7 @@ public final class HttpAnswer extends BulkStream {
 
     private void nextChunk() throws IOException {
         if (afterChunk && !line().isEmpty()) {
-            throw notHttp("a chunk that is longer than its size");
+            throw notHttp("an HTTP chunk is longer than its declared size");
         }
         var line = line();
         var match = CHUNK.matcher(line);

@@ -42,7 +42,10 @@ public final class Ip {
 
     /** The canonical text of an address, or the text itself when it is not one. */
     public static String canonical(String text) {
-        return address(text).map(IPAddress::toCanonicalString).orElse(text);
+        // An IPv4 address has only one form here, and parsing is slow.
+        return text.contains(":")
+                ? address(text).map(IPAddress::toCanonicalString).orElse(text)
+                : text;
     }
 
     /** The canonical text of networks with commas between them; what is not a network stays. */

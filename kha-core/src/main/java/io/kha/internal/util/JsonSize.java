@@ -1,6 +1,7 @@
 package io.kha.internal.util;
 
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tells whether JSON fits into the heap as a tree, which can take thirty times the room of the text. */
 public final class JsonSize {
@@ -13,9 +14,9 @@ public final class JsonSize {
      *
      * @throws JacksonException if the text is not JSON
      */
-    public static boolean fits(String json, long heap) {
+    public static boolean fits(ObjectMapper reader, String json, long heap) {
         long left = heap / 4 * 3 - 3L * json.length();
-        try (var parser = JsonTrees.JSON.createParser(json)) {
+        try (var parser = reader.createParser(json)) {
             while (left > 0 && parser.nextToken() != null) {
                 left -= PER_TOKEN;
             }

@@ -54,7 +54,7 @@ public final class Protobuf {
         var in = ByteBuffer.wrap(stream);
         int length = stream.length < 5 || in.get() != 0 ? -1 : in.getInt();
         if (length < 0 || length > in.remaining()) {
-            throw new IllegalArgumentException("there is no whole, uncompressed message");
+            throw new IllegalArgumentException("the protobuf message is truncated or compressed");
         }
         var message = new byte[length];
         in.get(message);

@@ -16,7 +16,7 @@ svg text { font-size: 12px; fill: var(--text) }
 svg .soft { fill: var(--soft); font-size: 11px }
 svg .name { fill: #fff; font-size: 11px; pointer-events: none }
 .band { fill: var(--band) } .grid { stroke: var(--line) } .arrow { stroke: var(--chain); fill: none; stroke-width: 1.5 }
-.good { fill: var(--good) } .slow { fill: var(--slow) } .bad { fill: var(--bad) } .rest { fill: var(--rest) } .chain { fill: var(--chain) }
+.good { fill: var(--good) } .slow { fill: var(--slow) } .bad { fill: var(--bad) } .stop { fill: var(--text) } .rest { fill: var(--rest) } .chain { fill: var(--chain) }
 .h0 { fill: #0969da } .h1 { fill: #8250df } .h2 { fill: #1b7c83 } .h3 { fill: #bc4c00 } .h4 { fill: #bf3989 } .h5 { fill: #4d7c0f } .h6 { fill: #6e7781 }
 table { border-collapse: collapse; width: 100% } th { text-align: left; font-weight: 600 } td, th { border-bottom: 1px solid var(--line); padding: .3em .6em .3em 0 }
 .soft, p.facts { color: var(--soft) } li, td.problem { color: var(--bad); white-space: pre-wrap; overflow-wrap: anywhere } .key { width: .8em; height: .8em }

@@ -141,7 +141,7 @@
     settings/kubelet-certificate, settings/kubelet-state, kubelet/certificate-read, kubeadm/etcd-servers, kubeadm/etcd-servers-stored,
     settings/noted, stacked/flags, stacked/flags-stored, restore/serving, upgrade/addons, upgrade/control-plane, upgrade/kubelet]
   ops: [script set-control-plane, script set-dns, script set-endpoint, script set-kube-proxy, script set-kubelet, script set-names,
-    script etcd-servers, script restore-config, script upgrade, script upgrade-addons, script forget-cgroup-driver, script store-validity,
+    script etcd-servers, script restore-config, script upgrade, script upgrade-addons, script store-validity,
     write /etc/kubernetes/files/*, write /etc/kubernetes/pki/audit-policy-*, remove /var/lib/kha/settings/*, run env * kubectl * replace *,
     script keep-node-restriction, script store-kubelet, patch */configmaps/kubeadm-config]
 - why: the units and their settings follow from the definition

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Etcd;
+import io.kha.internal.releases.Release;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,5 +42,12 @@ class KubeadmImagesTest {
         assertEquals(
                 List.of("example.org/k8s/pause:3.10", "example.org/k8s/coredns:v1.12.0"),
                 names.subList(4, names.size()));
+
+        // A release that kha does not know may have a newer minor version of etcd.
+        Files.writeString(program.getFirst(), KUBEADM + "3.7.9-0 3.20.1-0", StandardCharsets.ISO_8859_1);
+        var later = cluster.with(c -> c.kubernetes("1." + (Release.NEWEST + 1) + ".0"));
+        assertEquals(
+                "registry.k8s.io/etcd:3.20.1-0",
+                KubeadmImages.of(later, program, folder).getLast());
     }
 }

@@ -29,6 +29,6 @@ class UnwritableTemporaryFolderTest {
                 .start();
         var said = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(1, child.waitFor(), said);
-        assertTrue(said.contains("-Djava.io.tmpdir=FOLDER"), said);
+        assertTrue(said.contains("-Djava.io.tmpdir=DIRECTORY"), said);
     }
 }

@@ -216,7 +216,7 @@ class ApplyTest {
         try (var kha = bench.kha(on("m1", step))) {
             var outcome = kha.apply(kha.plan(bench.cluster), e -> events.add(e.toString()));
             var failure = assertInstanceOf(Outcome.Failed.class, outcome).failure();
-            assertEquals("bad [31mkey ******", failure.output());
+            assertEquals("bad key ******", failure.output());
             assertEquals(3, failure.exit());
             assertFalse((outcome + failure.message() + events).contains("MIIE"), failure.message());
         }

@@ -13,6 +13,7 @@ import io.kha.Event;
 import io.kha.Fix;
 import io.kha.Leader;
 import io.kha.Outcome;
+import io.kha.internal.userfiles.ManifestSecrets;
 import io.kha.step.Check;
 import io.kha.step.Recipe;
 import io.kha.testing.Fault;
@@ -60,6 +61,24 @@ class DefinitionSecretsTest {
         var cluster = cluster("example-password").with(c -> c.network(Cni.manifest("10.244.0.0/16", secret)));
 
         assertFalse(Redactor.of(cluster).clean("refused: swordfish-and-chips").contains("swordfish"));
+    }
+
+    @Test
+    void aManifestIsSearchedOnce_andItsSecretsStayWithItsClusters() {
+        var manifest = "{kind: Secret, stringData: {token: %s}, net: '{podSubnet}'}\n";
+        var texts = List.of(manifest.formatted("first-of-two"), manifest.formatted("second-of-two"));
+        var clusters = texts.stream()
+                .map(text -> cluster("example-password").with(c -> c.network(Cni.manifest("10.244.0.0/16", text))))
+                .toList();
+
+        for (int call = 0; call < 2; call++) {
+            assertEquals(
+                    List.of("****** second-of-two", "first-of-two ******"),
+                    clusters.stream()
+                            .map(it -> Redactor.of(it).clean("first-of-two second-of-two"))
+                            .toList());
+        }
+        assertSame(ManifestSecrets.suspected(texts.getFirst()), ManifestSecrets.suspected(texts.getFirst()));
     }
 
     @Test

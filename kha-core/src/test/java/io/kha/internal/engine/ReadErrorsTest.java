@@ -33,7 +33,9 @@ class ReadErrorsTest {
             assertEquals(1, problems.size());
             var problem = problems.getFirst();
             assertTrue(problem.what().endsWith("Too many levels of symbolic links"), problem.what());
-            assertEquals("find out on m1 why kha's user cannot read this, then plan again", problem.remedy());
+            assertEquals(
+                    "check that m1 is not overloaded, and that kha's user can read this there, then plan again",
+                    problem.remedy());
         }
     }
 }

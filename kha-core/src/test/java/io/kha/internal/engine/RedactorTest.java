@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,6 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RedactorTest {
     private static final String DATA =
             Base64.getEncoder().encodeToString("correct horse".getBytes(StandardCharsets.UTF_8));
+
+    @Test
+    void theColorsOfKubeadmsPreflightLeaveNothing() {
+        assertEquals(
+                "CGROUPS_IO: enabled", new Redactor().output("\033[0;37mCGROUPS_IO\033[0m: \033[0;32menabled\033[0m"));
+    }
 
     @ParameterizedTest
     @ValueSource(

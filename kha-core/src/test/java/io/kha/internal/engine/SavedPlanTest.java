@@ -437,6 +437,7 @@ class SavedPlanTest {
         if (format == 3) {
             tree.remove("origin");
         }
+        tree.withArray("highlights").removeIf(it -> it.get("kind").asString().equals("also"));
         tree.get("highlights").forEach(it -> ((ObjectNode) it).remove(List.of("action", "components")));
         var read = Plan.read(bench.cluster, tree.toString());
         assertEquals(code, read.diagnostics().getFirst().code().id());

@@ -189,7 +189,7 @@ class VerifierTest {
                     List.of("host/answers: own/reads-a, own/reads-b", "own/asks-a: own/asks-b"),
                     kha.verify(bench.cluster).findings().stream()
                             .filter(f -> f.toString().contains("own/"))
-                            .map(f -> f.check() + f.what().replaceFirst(".*; so these checks could not be made", ""))
+                            .map(f -> f.check() + f.what().replaceFirst(".*; so these checks could not run", ""))
                             .toList());
         }
     }

@@ -65,6 +65,21 @@ class LastErrorsTest {
     }
 
     @Test
+    void theRestartsOfAnUpgradeAreNoCrashes() {
+        var line = "kube-apiserver /var/log/pods/kube-system_kube-apiserver-m1_%s/kube-apiserver/%d.log"
+                + " E0109 21:34:10.512345 1 options.go:205] %s\n";
+        var survived = "failed to read a cache";
+        var first = line.formatted("1f", 0, survived);
+        var second = line.formatted("1f", 1, survived);
+        assertEquals(0, ending(false, first, second, line.formatted("2e", 0, survived)));
+        assertEquals(3, ending(false, first, second, line.formatted("1f", 2, survived)));
+        assertEquals(
+                "",
+                errors(line.formatted("1f", 0, "The manifest file is empty, ignoring."))
+                        .text());
+    }
+
+    @Test
     void anImageThatAllPodsLackIsToldOnce() {
         assertEquals(
                 "kube-apiserver on m1 cannot be started:\n  failed to get sandbox image \"pause:3.10\": dial tcp: no such host\n",

@@ -12,7 +12,7 @@ class FailureOnceTest {
     @Test
     void theProgressLeavesALongOutputToTheResult() {
         assertEquals(
-                "00:00 m1: FAILED: the result of the run has the output",
+                "00:00 m1: FAILED: the output is shown in the result at the end of the run",
                 lines.line(Duration.ZERO, new Event.Failed("m1", "a/step", "a line\n".repeat(4))));
         assertEquals("00:00 m1: FAILED: no", lines.line(Duration.ZERO, new Event.Failed("m1", "a/step", "no")));
     }

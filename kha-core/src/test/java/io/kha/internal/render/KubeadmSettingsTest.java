@@ -124,8 +124,7 @@ class KubeadmSettingsTest {
     }
 
     @Test
-    void kubeletsThatAskTheRuntimeAreToldNoDriver() {
-        assertFalse(init(Samples.cluster("1.38.0")).contains("cgroupDriver"));
-        assertTrue(init(Samples.cluster("1.37.3")).contains("cgroupDriver: \"systemd\""));
+    void kubeletsAreToldTheDriverForARuntimeThatCannotReportIt() {
+        assertTrue(init(Samples.cluster("1.38.0")).contains("cgroupDriver: \"systemd\""));
     }
 }

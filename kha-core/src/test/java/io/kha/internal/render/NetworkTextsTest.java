@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NetworkTextsTest {
     private static final String OTHERS = "127.0.0.1 localhost\n::1 localhost\n\n# mine\n10.9.9.9 other\n";
@@ -105,6 +107,16 @@ class NetworkTextsTest {
                 Samples.read(Flannel.manifest(Samples.cluster("1.20.2"))).get(5),
                 "another digest rolls the pods");
         assertFalse(text.contains("readyz"), "an unknown version may not serve it");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.28.8, false", "0.28.9, true", "0.28.11, true", "0.29.0, true", "0.30.0, false"})
+    void flannelIsProbedOnlyInReleasesThatAreKnownToAnswer(String version, boolean probed) {
+        var network = Cni.flannel("10.200.0.0/16").image("registry.example.org/flannel:v" + version);
+        assertEquals(
+                probed,
+                Flannel.manifest(Samples.cluster("1.20.2").with(c -> c.network(network)))
+                        .contains("readyz"));
     }
 
     @Test

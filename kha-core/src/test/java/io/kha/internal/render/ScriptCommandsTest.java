@@ -45,6 +45,7 @@ class ScriptCommandsTest {
     /** Those that a host may lack, each with the reason. */
     private static final Map<String, String> OPTIONAL = Map.of(
             "nft", "the reset looks for it first",
+            "tc", "the reset looks for it first",
             "ipset", "the reset looks for it first",
             "sudo", "called only for a login that asks for it",
             "perl", "the check of hosts takes python3 instead",

@@ -7,6 +7,7 @@ import io.kha.internal.model.PodSecurity;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.hardening.PodAdmission;
+import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
@@ -44,9 +45,10 @@ public final class RefusedPods {
                 : Optional.empty();
     }
 
-    /** An upgrade that leaves the pods of a workload as they are is not refused for them. */
+    /** An upgrade that leaves the pods of a workload as they are is not refused for them. A newer Kubernetes may allow more, and decides itself. */
     static Optional<Decision> refusal(Chart chart, Fleet fleet) {
-        if (!PodAdmission.isUsed(fleet.cluster())) {
+        if (!PodAdmission.isUsed(fleet.cluster())
+                || !Release.of(fleet.cluster()).isKnown()) {
             return Optional.empty();
         }
         var given = Rendering.of(chart, Rendering.Mode.CLIENT, fleet)

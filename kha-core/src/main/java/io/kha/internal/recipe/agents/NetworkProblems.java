@@ -172,8 +172,7 @@ public final class NetworkProblems {
                 Diagnostics.of(
                                 "the former VIP or node proxy is removed before the CNI plugin's pods use the new endpoint")
                         .withDetail(
-                                ", ",
-                                "because they have the update strategy OnDelete or kha is set not to wait for them"),
+                                ". ", "The pods have the update strategy OnDelete, or kha is set not to wait for them"),
                 "if these pods use the endpoint, first apply a definition with a rolling update and with wait set to true");
     }
 }

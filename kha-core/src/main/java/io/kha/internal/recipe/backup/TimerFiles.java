@@ -111,6 +111,11 @@ public final class TimerFiles {
         return NeededOps.text(seen, FOLDERS.path(), String.join("\n", folders) + "\n");
     }
 
+    /** What {@link #removed} reads. */
+    public static List<Read<?>> removalReads() {
+        return List.of(FOLDERS, Read.file(UNITS + TIMER), Read.file(UNITS + SERVICE));
+    }
+
     /** Takes the timer and its snapshots from a host; nothing if it has none. */
     public static List<Op> removed(Seen seen) {
         if (!seen.get(FOLDERS).exists()) {

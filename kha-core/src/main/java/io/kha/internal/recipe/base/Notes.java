@@ -31,16 +31,16 @@ public final class Notes {
     /** On masters: the addresses of hosts that a definition had and dropped. Other unknown nodes joined by a command. */
     public static final String DROPPED_HOSTS = "/var/lib/kha/dropped";
 
-    /** Exists while containerd still has to read its configuration. */
+    /** Exists while containerd still has to be restarted to read its configuration, such as its mirrors. */
     public static final String CONTAINERD_UNREAD = "/var/lib/kha/containerd-unread";
 
     /** The same for its settings and drop-ins. */
     public static final String CONTAINERD_RESTART = "/var/lib/kha/containerd-restart";
 
-    /** The images that are not known to be on the disk yet. A reset keeps images, and so this note. */
+    /** The images that are not known to be on the disk yet; a marker in /run tells whether the host has rebooted since. A reset keeps images, and so this note. */
     public static final String IMAGES_ARRIVING = "/var/lib/kha/images-arriving";
 
-    /** The packages that are being installed, on one line, and then those from before. */
+    /** The packages that are being installed, on one line, and then those from before. It exists until the new ones are on the disk. */
     public static final String INSTALLING = "/var/lib/kha/installing";
 
     /** The images that the host has from the archives. Their pins outlast a reset, and only this note says which are kha's. */

@@ -50,7 +50,7 @@ public final class TrustPlaced extends NamedStep {
                     && RotationNote.of(fleet).isEmpty()) { // a file that is only planned has no digest yet
                 return Decision.refused(
                         seen.host().name(),
-                        ca.certificate() + " is another CA than "
+                        ca.certificate() + " is a different CA than "
                                 + (outside.isPresent() ? "the one in the definition's directory" : "the masters have"),
                         outside.isPresent()
                                 ? "define the CAs that the cluster was built with, because kha does not change them"

@@ -75,7 +75,7 @@ final class Credentials implements Comparison {
                                 .anyMatch(ca -> own.stream()
                                         .anyMatch(it -> it.getPublicKey().equals(ca.getPublicKey())
                                                 || LeafCheck.signedBy(it, ca)));
-                yield Optional.of("trusts another CA than " + NodeFile.CA).filter(_ -> !own.isEmpty() && !trusts);
+                yield Optional.of("trusts a different CA than " + NodeFile.CA).filter(_ -> !own.isEmpty() && !trusts);
             }
             default -> Optional.of("has " + key + ", which kubeadm does not write");
         };

@@ -200,7 +200,9 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
     /** kubeadm upgrades etcd first, so the data may be of either minor version. Only the newer etcd reads both. */
     private static boolean upgradesEtcd(Seen seen, Fleet fleet) {
         return ControlPlaneUpgraded.kubeadmHasStarted(seen)
-                && StackedEtcd.version(fleet.cluster()).isGreaterThan(StackedEtcd.version(running(seen, fleet)));
+                && (!Release.of(fleet.cluster()).isKnown()
+                        || StackedEtcd.version(fleet.cluster())
+                                .isGreaterThan(StackedEtcd.version(running(seen, fleet))));
     }
 
     /** The definition with the version whose etcd may open the master's data. */
@@ -222,7 +224,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
     private static boolean hasOtherEtcd(Seen master, Fleet fleet) {
         return Matches.of(ETCD_MINOR, master.text(StackedEtcd.MANIFEST.path()))
                 .anyMatch(it -> Stream.of(running(master, fleet), forEtcd(master, fleet))
-                        .noneMatch(known -> it.equals(Release.of(known).stackedEtcd())));
+                        .noneMatch(known -> Release.of(known).mayStack(it)));
     }
 
     private static Stream<Seen> masters(Fleet fleet) {
@@ -245,7 +247,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
             // The flag is new to the definition, but not to the cluster, so it is no pending setting.
             if (!cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(EncryptionConfig.FLAG)) {
                 return refused.apply(
-                        "with a new manifest the apiserver could not read Secrets, because etcd's database has encrypted values",
+                        "with a regenerated manifest the apiserver could not read Secrets, because etcd's database has encrypted values",
                         Remedies.set("kubeadm.extraArgs")
                                 .and(Remedy.EXTRA_VOLUMES)
                                 .as("add --" + EncryptionConfig.FLAG
@@ -286,14 +288,14 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 && masters(fleet)
                         .anyMatch(it -> StaticPod.of(it, file.name()).flags().containsKey(EncryptionConfig.FLAG))) {
             return refused.apply(
-                    "with a new manifest the apiserver could not read Secrets, because the definition lacks --"
+                    "with a regenerated manifest the apiserver could not read Secrets, because the definition lacks --"
                             + EncryptionConfig.FLAG,
                     copy);
         }
         if (file.path().equals(Apiservers.MANIFEST.path())
                 && FixedSettings.undefinedPrefix(fleet).isPresent()) {
             return refused.apply(
-                    "with a new manifest the apiserver would find no objects, because the definition lacks "
+                    "with a regenerated manifest the apiserver would find no objects, because the definition lacks "
                             + FixedSettings.PREFIX,
                     copy);
         }

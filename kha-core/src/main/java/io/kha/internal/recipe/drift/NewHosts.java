@@ -28,7 +28,7 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
     private static final int COMPARED = 5;
 
     private static final Remedies BY_HAND = Remedies.of(
-            "set on the new host what it needs, or add it to the definition: kubeadm.extraArgs.kubelet, images.mirror,"
+            "make the settings that the new host needs by hand, or add them to the definition: kubeadm.extraArgs.kubelet, images.mirror,"
                     + " system.hosts, or a file in system.files such as a drop-in of containerd");
 
     public static List<Diagnostic> warnings(Reviewer.Draft plan) {

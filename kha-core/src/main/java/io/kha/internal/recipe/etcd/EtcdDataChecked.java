@@ -67,7 +67,8 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
             return Optional.empty();
         }
         var what = "the host still has etcd data, but the running etcd has no such member";
-        var leave = Remedies.NONE.line(". ", Remedy.LEAVING.on(name).as("Either way, this host has to leave too"));
+        var leave = Remedies.NONE.line(
+                ". ", Remedy.LEAVING.on(name).as("In both cases, this host must also be removed from the cluster"));
         // A member that the definition does not match may be this one, so no reset is advised yet.
         return Optional.of(
                 list.forgotten(cluster).isEmpty()

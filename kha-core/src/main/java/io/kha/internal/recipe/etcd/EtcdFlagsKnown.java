@@ -107,7 +107,7 @@ public final class EtcdFlagsKnown extends NamedStep {
                         ? Decision.refused(
                                 r.why().where(),
                                 r.why().what(),
-                                "the running etcd gets the flags before the upgrade, so add a flag of the new etcd in a later apply")
+                                "upgrade first, and add flags that only the new etcd version knows in a later apply")
                         : refusal);
     }
 
@@ -149,15 +149,18 @@ public final class EtcdFlagsKnown extends NamedStep {
                 flag, StackedEtcd.version(cluster).getMinor(), cluster.etcd().extraArgs(), true);
     }
 
+    /** Knows etcd up to 3.7. A later one is only asked. */
     private static boolean isGone(String flag, int minor, Map<String, String> flags, boolean stacked) {
-        return switch (flag) {
-            case "enable-v2", "experimental-enable-v2v3" -> minor >= 6;
-            // With 3.6 kubeadm sets the new forms of these two, and etcd takes only one form.
-            case "experimental-watch-progress-notify-interval" -> minor >= (stacked ? 6 : 7);
-            case "experimental-initial-corrupt-check" ->
-                minor >= (stacked && !flags.containsKey("feature-gates") ? 6 : 7);
-            default -> (minor >= 6 && flag.matches("proxy(-.*)?")) || (minor >= 7 && flag.startsWith("experimental-"));
-        };
+        return minor <= 7
+                && switch (flag) {
+                    case "enable-v2", "experimental-enable-v2v3" -> minor >= 6;
+                    // With 3.6 kubeadm sets the new forms of these two, and etcd takes only one form.
+                    case "experimental-watch-progress-notify-interval" -> minor >= (stacked ? 6 : 7);
+                    case "experimental-initial-corrupt-check" ->
+                        minor >= (stacked && !flags.containsKey("feature-gates") ? 6 : 7);
+                    default ->
+                        (minor >= 6 && flag.matches("proxy(-.*)?")) || (minor >= 7 && flag.startsWith("experimental-"));
+                };
     }
 
     @Override

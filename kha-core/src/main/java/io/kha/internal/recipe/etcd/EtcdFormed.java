@@ -104,9 +104,8 @@ public final class EtcdFormed extends NamedStep {
                         joining -> Reported.refused(
                                 fleet,
                                 joining.name(),
-                                Diagnostics.of("an earlier apply began to add the host to an etcd")
-                                        .withDetail(
-                                                ", ", "but no other host of the definition is a member of that etcd")
+                                Diagnostics.of("an earlier apply began to add the host to an etcd cluster")
+                                        .withDetail(", ", "but no other host of the definition is a member of it")
                                         .withDetail(". ", "An apply would bootstrap a second etcd cluster"),
                                 Remedies.of("the definition may be out of date: take the host out of it")
                                         .orAfter(

@@ -89,7 +89,7 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
                     fleet,
                     ErrorCode.ETCD_QUORUM,
                     "etcd",
-                    "an etcd member is to be added, but " + Repairs.absence(away, fleet),
+                    "an etcd member has to be added, but " + Repairs.absence(away, fleet),
                     Repairs.wayBack(away, fleet));
         }
         var waiting = cluster.etcdMembers().stream()
@@ -115,7 +115,7 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
                     fleet,
                     ErrorCode.ETCD_QUORUM,
                     "etcd",
-                    "an etcd member is to be added, but etcd has no quorum",
+                    "an etcd member has to be added, but etcd has no quorum",
                     SurvivingMembers.remedy(fleet));
         }
         var etcdctl = Etcdctl.apart(seen, fleet);

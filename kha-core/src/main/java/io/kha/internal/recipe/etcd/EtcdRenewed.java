@@ -87,8 +87,8 @@ public final class EtcdRenewed extends NamedStep {
                 Diagnostics.of("etcd's certificates on this host need renewal (" + reason + ")")
                         .withDetail(
                                 ", ",
-                                "which waits until all other members are healthy, but these"
-                                        + Repairs.silence(absent, fleet) + ": " + absent),
+                                "but a renewal needs all other members, and these" + Repairs.silence(absent, fleet)
+                                        + ": " + absent),
                 Repairs.regainAccess(absent, fleet)
                         .orElseGet(() -> Retry.after("make these members reachable or replace them, then plan again")));
     }

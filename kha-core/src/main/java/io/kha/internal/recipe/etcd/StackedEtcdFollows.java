@@ -55,7 +55,7 @@ public final class StackedEtcdFollows extends NamedStep implements MaintenanceSt
         return new Review(Topic.UPGRADE, plan -> warnings(plan.fleet()));
     }
 
-    /** No refusal: kubeadm chooses the patch release, and its last for 1.33 is older than etcd's guide asks. */
+    /** No refusal: kubeadm chooses the patch release, and those of 1.33 and 1.36 are older than etcd's guide asks. */
     private static List<Diagnostic> warnings(Fleet fleet) {
         var cluster = fleet.cluster();
         return fleet.answering(Where.stacked(Cluster::masters).apply(cluster)).stream()
@@ -79,9 +79,7 @@ public final class StackedEtcdFollows extends NamedStep implements MaintenanceSt
                         .withDetail(
                                 ". ",
                                 "If this etcd was ever restored by etcdctl 3.4 or older, its former members come back, and no master can join")
-                : Diagnostic.warning(
-                        "etcd",
-                        what,
-                        "first upgrade to the last patch release of the running Kubernetes if that has a newer etcd, and make a backup");
+                : Diagnostic.warning("etcd", what, "make a backup before the upgrade")
+                        .withDetail(". ", "This is kubeadm's own upgrade path");
     }
 }

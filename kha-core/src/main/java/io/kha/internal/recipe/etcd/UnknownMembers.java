@@ -21,6 +21,10 @@ final class UnknownMembers {
 
     /** Why the health of each is unknown, by its name. */
     static Map<String, String> of(Fleet fleet) {
+        return fleet.cached(UnknownMembers.class, () -> find(fleet));
+    }
+
+    private static Map<String, String> find(Fleet fleet) {
         var probes = probes(fleet);
         long healthy = probes.values().stream()
                 .filter(it -> it.ok() || EtcdHealth.corrupt(it))

@@ -73,7 +73,7 @@ public final class EtcdData {
                     seen.host().name(),
                     "the etcd data in " + folder
                             + " lacks the cluster's identity, so it is not the data that the member had, and may be empty",
-                    Remedies.of("if a disk belongs there, mount it and restart the host")
+                    Remedies.of("if etcd has a separate disk for that directory, mount it and restart the host")
                             .orAfter(
                                     ". ",
                                     "If you put this data there yourself, run ",
@@ -95,7 +95,7 @@ public final class EtcdData {
                 "the host has no etcd data in " + folder
                         + ", although it had data before, so its member does not start",
                 Remedies.of(
-                                "if a disk belongs there, mount it. The member then starts by itself. Check too that the definition has the right dataDir")
+                                "if etcd has a separate disk for that directory, mount it. The member then starts by itself. Check too that the definition has the right dataDir")
                         .orAfter(". ", "If the data is lost, ", afterLoss(seen, fleet)));
     }
 

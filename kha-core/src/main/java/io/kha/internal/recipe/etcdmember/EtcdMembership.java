@@ -164,7 +164,7 @@ public record EtcdMembership(
             return Optional.of(Reported.refused(
                     fleet,
                     "etcd",
-                    "an etcd member is to be added, but etcd has members that are not in the definition",
+                    "an etcd member has to be added, but etcd has members that are not in the definition",
                     String.join(", ", forgotten(cluster)),
                     wayOut(cluster, EtcdInstructions.addOrLeave(withAddresses(forgotten(cluster))))));
         }
@@ -182,7 +182,7 @@ public record EtcdMembership(
                 .map(url -> Reported.refused(
                         fleet,
                         "etcd",
-                        "an etcd member is to be added, but the join of " + url
+                        "an etcd member has to be added, but the join of " + url
                                 + " never finished, and etcd allows only one learner at a time",
                         Remedies.of(
                                         "name that host in ",

@@ -118,7 +118,9 @@ public record StartFault(Rank rank, Diagnostic cause, Remedies byHand, Cure cure
 
     private static Remedies readLog(String unit) {
         return Remedies.of(
-                "run ", Remedies.inspect(List.of(), "journalctl -eu " + unit), " there, and fix what it names");
+                "run ",
+                Remedies.inspect(List.of(), "journalctl -eu " + unit),
+                " there, and fix the error that it shows");
     }
 
     /** What {@link #ofMember} uses. */

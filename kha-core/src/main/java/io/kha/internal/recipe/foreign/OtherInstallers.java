@@ -59,7 +59,7 @@ public final class OtherInstallers {
             problems.add(Reported.error(
                     fleet,
                     "programs",
-                    "kha would install the Kubernetes binaries in /usr/bin, but another installer's unit starts the kubelet on "
+                    "kha would install the Kubernetes binaries in /usr/bin, but another installer's systemd unit starts the kubelet on "
                             + moved,
                     Remedies.of("keep ", Remedy.PROGRAMS_PRESENT).or("or first ", NodeFiles.HAND_OVER)));
         }

@@ -124,12 +124,12 @@ final class RefusedWorkloads {
         return Reported.warning(
                         fleet,
                         cluster.name(),
-                        "in the namespace " + namespace + ", no new pod of these workloads is admitted",
+                        "new pods of some workloads in the namespace " + namespace + " will be rejected",
                         Remedies.of("change the workloads, exempt the namespace in the hardening, or give it the label "
                                 + PodSecurity.LABEL + "=privileged, as podSecurity does for an add-on"))
                 .withDetail(
-                        ", ",
-                        "because they violate the pod security standard "
+                        ". ",
+                        "These workloads violate the pod security standard "
                                 + admission.level(namespace) + ": "
                                 + workloads.entrySet().stream()
                                         .map(each -> each.getKey() + " (" + String.join(", ", each.getValue()) + ")")

@@ -104,7 +104,7 @@ public final class HostPackages extends NamedStep {
             return Decision.refused(
                     seen.host().name(),
                     "the host runs " + distribution.unsupported()
-                            + ", but kha supports only the families of Debian and of RHEL",
+                            + ", but kha supports only the Debian and RHEL families",
                     "use a host with Debian, Ubuntu, RHEL, Rocky Linux or a related distribution");
         }
         var ops = new ArrayList<Op>();

@@ -107,7 +107,7 @@ final class Leftovers {
                 .findFirst()
                 .map(path -> Decision.refused(
                         seen.host().name(),
-                        path + " starts the kubelet with other flags than the definition's",
+                        path + " starts the kubelet with flags that differ from the definition's",
                         "move the flags into the definition's extraArgs, and remove the file"));
     }
 

@@ -63,7 +63,7 @@ public final class NodeRequirements {
             return refused(
                     seen,
                     fleet,
-                    "the host has cgroups of version 2, which the kubelet supports from 1.19 on",
+                    "the host uses cgroup v2, which needs Kubernetes 1.19 or later",
                     Remedies.of("boot the host with systemd.unified_cgroup_hierarchy=0 on the kernel's command line")
                             .orAfter(", ", "or use a newer" + " Kubernetes"));
         }
@@ -74,10 +74,11 @@ public final class NodeRequirements {
                 ? refused(
                         seen,
                         fleet,
-                        "the host has cgroups of version 1, with which the kubelet does not start from 1.35 on",
+                        "the host uses cgroup v1, with which the kubelet of Kubernetes 1.35 or later does not start",
                         Remedies.of(
                                         "boot the host with systemd.unified_cgroup_hierarchy=1 on the kernel's command line")
-                                .or("or allow version 1: ", Remedy.CGROUPS_V1))
+                                .or(Remedies.of("or allow version 1: ", Remedy.CGROUPS_V1)
+                                        .when(Release.of(cluster).isKnown())))
                 : Optional.empty();
     }
 
@@ -105,7 +106,7 @@ public final class NodeRequirements {
                 ? refused(
                         seen,
                         fleet,
-                        "the host has one processor, but kubeadm needs two on a master",
+                        "the host has one CPU, but kubeadm needs two on a master",
                         Remedies.of("add a processor")
                                 .orAfter(", ", "or allow one: ", Remedy.IGNORE_PREFLIGHT.of("NumCPU")))
                 : Optional.empty();

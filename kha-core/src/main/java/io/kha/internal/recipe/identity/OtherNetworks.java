@@ -71,14 +71,17 @@ public final class OtherNetworks {
                 : network.kind() == Cni.Kind.FLANNEL
                         ? FOLDER + "10-flannel.conflist"
                         : "the configuration of the defined CNI plugin";
-        var first = own.startsWith(FOLDER) ? own : FOLDER + "10."; // networks number theirs up to 10
+        // The runtime takes the first file by name. Only the bridge's is there before the node gets pods.
+        boolean early = network.kind() == Cni.Kind.BRIDGE;
         var others = new ArrayList<>(files(seen.host(), fleet));
         others.removeIf(path -> path.endsWith(".cilium_bak")
-                || (path.compareTo(first) >= 0 && KnownNetworks.in(path).isEmpty())
+                || path.endsWith("-loopback.conf") // gives no address, so pods wait for the network
+                || (early && path.compareTo(own) >= 0 && KnownNetworks.in(path).isEmpty())
                 || KnownNetworks.in(path).stream().anyMatch(KnownNetworks.of(network)::contains)
                 || NetworkAddons.texts(network).contains(path.substring(FOLDER.length()))
                 || fleet.cluster().system().files().containsKey(path)
-                || ofMasters(fleet).contains(path)); // a second network of the cluster, such as Multus
+                // A second network of the cluster, such as Multus. Podman's file comes with its package.
+                || (ofMasters(fleet).contains(path) && !path.contains("podman")));
         return others.isEmpty()
                         || !isInstalled(fleet)
                         || (claimed
@@ -89,7 +92,7 @@ public final class OtherNetworks {
                         fleet,
                         seen.host().name(),
                         "the host has the CNI configuration of another network, which the runtime may use instead of "
-                                + own + ", so pods would not start",
+                                + own + ", so pods would not start or be unreachable",
                         String.join(", ", others),
                         Remedies.of("use another host")
                                 .or(

@@ -154,7 +154,7 @@ public final class Ownership {
                         + masters.stream()
                                 .map(master -> master + " (" + of(master) + ")")
                                 .collect(Collectors.joining(", ")),
-                "the definition may be out of date: take the other cluster's hosts out of it")));
+                "the definition may be out of date: remove the other cluster's hosts from it")));
     }
 
     /**

@@ -104,7 +104,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
         if (ClusterIdentity.of(seen).differsFrom(new Ownership(fleet).of(existing.getFirst()))) {
             return Decision.refused(
                     host.name(),
-                    "the node trusts another CA than " + existing.getFirst() + ", so it belongs to another cluster",
+                    "the node trusts a different CA than " + existing.getFirst() + ", so it belongs to another cluster",
                     "take the host out of the definition");
         }
         if (!against.isEmpty()) {

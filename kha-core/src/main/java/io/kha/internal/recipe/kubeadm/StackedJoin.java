@@ -39,7 +39,7 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
                 : Reported.refused(
                         fleet,
                         "etcd",
-                        "an etcd member is to be added, but " + Repairs.absence(ControlPlane.away(fleet), fleet),
+                        "an etcd member has to be added, but " + Repairs.absence(ControlPlane.away(fleet), fleet),
                         SurvivingMembers.wayBack(fleet));
     }
 

@@ -57,7 +57,7 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                         .<Decision>map(own -> Reported.refused(
                                 fleet,
                                 seen.host().name(),
-                                "pods are to get an MTU of " + mtu + ", but the host's interface has " + own,
+                                "pods would get an MTU of " + mtu + ", but the host's interface has " + own,
                                 Remedies.of(
                                                 "set ",
                                                 Remedy.MTU.mention(),

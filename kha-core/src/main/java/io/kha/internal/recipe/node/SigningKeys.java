@@ -99,7 +99,9 @@ public final class SigningKeys extends NamedCheck {
         return Artifacts.packages(cluster)
                 .flatMap(apt -> apt.key()
                         .flatMap(key -> Key.of(
-                                "programs.key", key, download(cluster, apt) + ", set it as programs.key, and apply")));
+                                "programs.apt.key",
+                                key,
+                                download(cluster, apt) + ", set it as programs.apt.key, and apply")));
     }
 
     /** Read once for all hosts. */
@@ -142,7 +144,7 @@ public final class SigningKeys extends NamedCheck {
 
     private static Optional<Key> ownKey(Seen seen, AptSource entry, Cluster cluster, AptPrograms apt) {
         var remedy = download(cluster, apt)
-                + ", set it as programs.key, remove the host's own entry for this repository from " + entry.file()
+                + ", set it as programs.apt.key, remove the host's own entry for this repository from " + entry.file()
                 + ", and apply; or renew the key on the host";
         return Key.of(entry.file(), entry.signedBy(), remedy).or(() -> Key.in(seen, entry.signedBy(), remedy));
     }

@@ -40,7 +40,7 @@ public final class VersionSkew {
                 ? Optional.of(Decision.refused(
                         "kubernetes",
                         "kubeadm " + cluster.kubernetes()
-                                + " cannot upgrade or change a worker whose host has another name than its node",
+                                + " cannot upgrade or change a worker whose host name differs from its node's name",
                         "upgrade to 1.34.2 or a later version"))
                 : Optional.empty();
     }
@@ -136,10 +136,8 @@ public final class VersionSkew {
                                             Remedies.of("To go through the versions between, ", Remedy.STAGES)
                                                     .when(Artifacts.followVersion(cluster, from))))));
         }
-        if (cluster.holdsVersion(seen.host())) { // its configuration follows the cluster's, and loses the cgroup driver
-            return Release.of(cluster).runtimeTellsDriver()
-                    ? RuntimeCheck.version(seen, cluster).map(it -> it.refusal(seen, fleet))
-                    : Optional.empty();
+        if (cluster.holdsVersion(seen.host())) {
+            return Optional.empty();
         }
         return NodeRequirements.ofVersion(seen, fleet)
                 .or(() -> cluster.runtime().engine() == Engine.DOCKER

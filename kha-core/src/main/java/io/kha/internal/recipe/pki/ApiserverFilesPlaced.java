@@ -109,7 +109,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
                     "masters",
                     "the masters have different keys for Secrets",
                     "Compare " + EncryptionConfig.KEY_PATH + " and the key named kha in " + EncryptionConfig.PATH,
-                    Remedies.manual("move each file that has another key than your backups aside, and ")
+                    Remedies.manual("move aside each file whose key differs from the one in your backups, and ")
                             .and(Remedy.RETRY)));
         }
         var foreign = inUse.filter(path -> !path.equals(EncryptionConfig.PATH));

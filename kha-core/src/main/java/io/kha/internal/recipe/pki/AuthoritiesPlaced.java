@@ -70,11 +70,11 @@ public final class AuthoritiesPlaced extends NamedStep {
                     return Reported.refused(
                             fleet,
                             "pki",
-                            "the given CA is not the cluster's " + ca.certificate(),
+                            "the definition's CA differs from the cluster's " + ca.certificate(),
                             Remedies.of(
                                             "if the definition is from before a rotation, set the cluster's current CA in it, or no CA",
                                             Remedies.set("pki"))
-                                    .or("to switch to the given CA, use ", Remedy.ROTATE)
+                                    .or("to switch to the definition's CA, use ", Remedy.ROTATE)
                                     .or("for a restore, set the backup's CA or no CA", Remedies.set("pki")));
                 }
                 return Reported.refused(

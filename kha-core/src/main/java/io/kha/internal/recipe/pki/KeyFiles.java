@@ -11,6 +11,7 @@ import io.kha.transport.Content;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +20,9 @@ import java.util.stream.Stream;
 
 /** The public parts of a host's certificates, keys and kubeconfigs. The host derives them, so no private key leaves it. */
 public final class KeyFiles {
-    public static final Read.Command READ = Read.passing("bash", "-c", Templates.text("public-keys"), "public-keys");
+    /** Starts about a hundred processes on a master, for which a slow host needs more than the usual 20 seconds. */
+    public static final Read.Command READ = new Read.Command(
+            List.of("bash", "-c", Templates.text("public-keys"), "public-keys"), Duration.ofMinutes(1), true);
 
     private static final String EMPTY = Content.of("").sha256();
 

@@ -59,14 +59,10 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
     @Override
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
-                List.of(
-                        Read.text(Notes.CLUSTER),
-                        Roles.KUBELET,
-                        Read.file(Notes.ETCD_FORMED),
-                        new Read.Unit(Names.KUBELET)),
+                List.of(Read.text(Notes.CLUSTER), new Read.Unit(Names.KUBELET)),
                 Balancer.onEveryNode(scope.cluster()) ? List.of(Read.text(NginxConfig.ALL)) : List.of(),
                 Providers.reads(scope.cluster()),
-                NodeIdentity.reads(scope.cluster()),
+                NodeIdentity.cloneReads(scope.cluster()),
                 KubeletExpired.READS);
     }
 

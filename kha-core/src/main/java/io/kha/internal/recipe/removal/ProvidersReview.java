@@ -170,7 +170,7 @@ public final class ProvidersReview {
             warn(
                     "endpoint",
                     "kha cannot tell who provides " + endpoint + ", or which masters it reaches",
-                    "check that its load balancer runs on no host that goes, and lists the masters of the definition");
+                    "check that its load balancer does not run on a leaving host, and that it lists the masters of the definition");
         }
         joining.forEach(this::joins);
         for (var host : wiped) {

@@ -50,7 +50,7 @@ public final class ResetRecipe {
                         "reset",
                         "the Kubernetes API does not answer, so the hosts are not drained, and their Nodes stay",
                         Remedies.of(
-                                "if a host is not to join again, name it in ",
+                                "if a host should not join again, name it in ",
                                 Remedy.LEAVING.on(hosts),
                                 " when the API is back")))
                 .filter(_ -> !fleet.answers(Fleet.API));

@@ -49,7 +49,7 @@ public final class MissedRenewal {
             return Optional.empty();
         }
         return Optional.of(plan.skipped(
-                "certificates have become due, and are not renewed where a host is out for repair: "
+                "certificates are due for renewal, but kha does not renew them on hosts that are out for repair: "
                         + Lists.few(missed.stream().map(Host::name).toList()),
                 Remedies.of("after the repair, ", Remedy.END_REPAIR.of(missed), " and ", Remedy.APPLY.run())
                         .or("or accept that they may expire until then: ", Remedy.RENEW_WITHOUT.of(missed))));

@@ -41,6 +41,7 @@ record FormerCluster(String text) {
         return List.of(READ, copy("member", cluster), copy(Names.BEFORE_RESTORE, cluster));
     }
 
+    /** Marks the data from before a restore, and moves with it. */
     static Read.File copy(String folder, Cluster cluster) {
         return Read.text(cluster.etcd().dataDir() + "/" + folder + "/kha-former");
     }

@@ -109,7 +109,7 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
                 : Optional.of(Reported.refused(
                         fleet,
                         "etcd",
-                        "members that the definition lacks still run",
+                        "etcd members that are not in the definition are still running",
                         String.join(", ", running),
                         Remedies.of(SWITCH_OFF)));
     }

@@ -68,7 +68,7 @@ public final class RestoreFinished extends FixedReadsStep
             return Optional.of(Reported.error(
                     fleet,
                     "etcd",
-                    "a restore has put all of etcd's data in place, but has not finished",
+                    "a restore has replaced the data of all etcd members, but has not finished",
                     Remedies.of("apply ", Remedy.NEW_PLAN, ", which finishes the work")
                             .or(Remedies.of("or roll back to the data from before the restore by ", Remedy.UNDO_RESTORE)
                                     .when(kind == Restore.Kind.RESTORE))));

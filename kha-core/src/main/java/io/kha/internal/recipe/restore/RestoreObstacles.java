@@ -148,7 +148,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                                     .contains(Content.of(own).sha256()))
                             .isPresent()) {
                 reasons.add(
-                        "the definition gives another CA than the backup's " + ca.certificate(),
+                        "the definition's CA differs from the backup's " + ca.certificate(),
                         Remedies.of("set the backup's CAs in the definition, or set none", Remedy.CLUSTER_CA.as("")));
             }
         }
@@ -187,8 +187,8 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                         "move that file aside and keep it, since the present data needs it. The restore installs the file from the backup"));
         if (!keys.isEmpty()) {
             reasons.add(
-                    "the masters have other keys than the backup (" + String.join(", ", keys)
-                            + "), so the backup may be of another cluster",
+                    "the masters' keys differ from the backup's (" + String.join(", ", keys)
+                            + "), so the backup may be from another cluster",
                     "use a later backup of this cluster, or restore onto other hosts");
         }
     }

@@ -64,10 +64,9 @@ public final class RestoreWarnings {
         if (!restore.swaps()) {
             if (restore.kind() == Restore.Kind.RESTORE) {
                 warn.accept(
-                        Diagnostics.of("an earlier restore has put its data in place")
+                        Diagnostics.of("an earlier restore has already replaced etcd's data")
                                 .withDetail(
-                                        ", ",
-                                        "so this plan only finishes that restore, and keeps what was written since"),
+                                        ". ", "This plan only finishes that restore, and keeps what was written since"),
                         Remedies.of("to restore the same backup again, finish this restore first")
                                 .or(
                                         "if etcd has lost its quorum for good, ",

@@ -47,8 +47,8 @@ final class UndoObstacles {
                     Diagnostics.of("no member has " + FormerCluster.READ.path()
                                     + ", which an earlier version of kha did not write")
                             .withDetail(
-                                    ", ",
-                                    "so kha cannot tell whether the data in " + Names.BEFORE_RESTORE
+                                    ". ",
+                                    "Without it, kha cannot tell whether the data in " + Names.BEFORE_RESTORE
                                             + " matches this cluster"),
                     otherWay()));
         }

@@ -122,7 +122,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                         .filter(host -> joinsWait && ReadyWorkloads.isReady(Repairs.node(host, fleet)))
                         .toList();
                 var keep =
-                        live.isEmpty() ? "" : ", with " + live + " back in the cluster until this stage has finished";
+                        live.isEmpty() ? "" : ", but define " + live + " as nodes again until this stage has finished";
                 return Reported.refused(
                         fleet,
                         WHERE,
@@ -185,7 +185,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
     /** Warns that the last stage has found no rotation, so that nobody takes its success for a revocation. */
     public static Optional<Diagnostic> nothingToEnd(Fleet fleet) {
         return Known.orElse(() -> RotationNote.of(fleet).isEmpty(), false)
-                ? Optional.of(Reported.warning(fleet, WHERE, "no rotation is under way, so no key is dropped", begin()))
+                ? Optional.of(
+                        Reported.warning(fleet, WHERE, "no rotation is under way, so no old key is revoked", begin()))
                 : Optional.empty();
     }
 
@@ -320,7 +321,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                 .filter(given -> CaFiles.digests(given).stream().anyMatch(ca.present(fleet)::containsKey))
                 .map(_ -> Decision.refused(
                         WHERE,
-                        "the definition gives the CA that is in " + ca.certificate() + " already",
+                        "the definition's CA is the one already in use (" + ca.certificate() + ")",
                         "set the new CA in the definition; or set no CA, and kha generates one"));
     }
 

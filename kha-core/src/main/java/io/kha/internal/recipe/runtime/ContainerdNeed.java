@@ -11,7 +11,6 @@ import io.kha.internal.recipe.runtime.RuntimeCheck.Unfit;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
-import io.kha.internal.render.KubeadmDocuments;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Engine;
@@ -31,6 +30,9 @@ public final class ContainerdNeed {
 
     /** systemd prefers this unit to a package's, and an administrator can still mask or replace it. */
     static final String UNIT = "/usr/local/lib/systemd/system/" + SERVICE;
+
+    /** The oldest containerd that {@link RuntimeCheck} accepts. */
+    private static final String OLDEST = "1.6";
 
     private static final String ADMINISTRATORS_UNIT = "/etc/systemd/system/" + SERVICE;
     private static final List<String> DOCKER = List.of("docker.socket", "docker.service");
@@ -122,7 +124,7 @@ public final class ContainerdNeed {
         var sent = SentPrograms.of(seen);
         return sent.version(project, seen)
                         .filter(has -> project == RuntimeProject.CONTAINERD
-                                ? has.compareTo(Version.parse(oldest(cluster) + ".0")) >= 0
+                                ? has.compareTo(Version.parse(OLDEST + ".0")) >= 0
                                 : !RuncOnKernel.failsNow(seen))
                         .isPresent()
                 && sent.differing(project, seen).isEmpty();
@@ -144,7 +146,7 @@ public final class ContainerdNeed {
     }
 
     private static Optional<Unfit> ofDocker(Seen seen, Cluster cluster) {
-        var remedy = byHand(seen, "install containerd " + oldest(cluster) + " or later from the same source as Docker")
+        var remedy = byHand(seen, "install containerd " + OLDEST + " or later from the same source as Docker")
                 .or("or, if nothing needs Docker, run ")
                 .and(Remedies.command(seen.host(), "systemctl disable --now docker.socket docker.service"));
         return DOCKER.stream()
@@ -176,7 +178,7 @@ public final class ContainerdNeed {
                 : Optional.of(new Unfit(
                         lack(seen, cluster) + ", and kha does not replace files that others have installed: "
                                 + String.join(", ", found),
-                        byHand(seen, "install containerd " + oldest(cluster) + " or later in the same way")
+                        byHand(seen, "install containerd " + OLDEST + " or later in the same way")
                                 .or(byHand(seen, "or remove these files, and kha installs containerd"))));
     }
 
@@ -199,19 +201,14 @@ public final class ContainerdNeed {
                 });
     }
 
-    /** The oldest containerd that {@link RuntimeCheck} accepts. */
-    private static String oldest(Cluster cluster) {
-        return KubeadmDocuments.runtimeTellsDriver(cluster) ? "2.0" : "1.6";
-    }
-
     private static Optional<Unfit> downloadTooOld(Seen seen, Cluster cluster) {
-        var oldest = Version.parse(oldest(cluster) + ".0");
+        var oldest = Version.parse(OLDEST + ".0");
         var wanted = RuntimeProject.CONTAINERD.wanted(cluster);
         var has = SentPrograms.of(seen).version(RuntimeProject.CONTAINERD, seen);
         return Stream.concat(Stream.of(wanted), has.stream()).allMatch(version -> version.compareTo(oldest) < 0)
                 ? Optional.of(new Unfit(
                         "the definition downloads containerd " + wanted + ", but Kubernetes " + cluster.kubernetes()
-                                + " needs " + oldest(cluster) + " or later",
+                                + " needs " + OLDEST + " or later",
                         Remedies.remove("downloads.versions.containerd")
                                 .as("remove containerd's version from the definition's downloads")
                                 .or("or set a later one", Remedies.set("downloads.versions.containerd"))))

@@ -12,6 +12,9 @@ import io.kha.transport.Read;
 public final class ContainerdProfile {
     public static final Read.Command READ = RuntimeProject.CONTAINERD.question();
 
+    /** Asked only where it decides, because apt is slow. */
+    private static final Read.Command OFFERED = Read.command("apt-cache", "policy", "containerd");
+
     private ContainerdProfile() {}
 
     /** Whether a release's profile allows signals to the stacked label. */
@@ -20,11 +23,12 @@ public final class ContainerdProfile {
         return containerd.compareTo(Version.parse(fixed)) >= 0;
     }
 
-    /** The same for the containerd that a node has, or else is sent. The version of a package that is still to be installed is unknown. */
+    /** The same for the containerd that a node has, or else is sent, or else gets from apt. An unknown one does not allow them. */
     public static boolean allowsSignals(Seen seen, Fleet fleet) {
         return RuntimeProject.CONTAINERD
                 .told(seen)
                 .or(() -> fleet.cluster().downloads().map(_ -> RuntimeProject.CONTAINERD.atHand(fleet)))
+                .or(() -> RuntimeProject.told(seen, OFFERED))
                 .filter(ContainerdProfile::allowsSignals)
                 .isPresent();
     }

@@ -14,11 +14,11 @@ import io.kha.transport.Read;
 import java.util.Optional;
 import java.util.Set;
 
-/** Three releases of runc mask folders with a tmpfs of one inode, which Ubuntu's kernel 5.4 refuses (opencontainers/runc, issue 5348). */
+/** These releases of runc mask folders with a tmpfs of one inode, which Ubuntu's kernel 5.4 refuses (opencontainers/runc, issue 5348). */
 final class RuncOnKernel {
     static final Read.Command KERNEL = Read.command("uname", "-r");
 
-    private static final Set<String> AFFECTED = Set.of("1.3.6", "1.4.3", "1.5.0");
+    private static final Set<String> AFFECTED = Set.of("1.3.6", "1.3.7", "1.4.3", "1.5.0");
 
     private RuncOnKernel() {}
 

@@ -10,7 +10,6 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
-import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
@@ -135,15 +134,6 @@ public final class RuntimeCheck {
                     byHand(
                                     seen,
                                     "install containerd 1.6 or later on the host, for example from the distribution's backports or docker.com, and ")
-                            .and(Remedy.RETRY)));
-        }
-        if (KubeadmDocuments.runtimeTellsDriver(cluster)
-                && (dump.contains("io.containerd.grpc.v1.cri") && !isVersion2(seen)
-                        || dump.isEmpty() && Distribution.of(seen).isDebianUpTo(13))) { // Debian 13 has containerd 1.7
-            return Optional.of(new Unfit(
-                    which + " is older than 2.0 and cannot report its cgroup driver, which Kubernetes " + kubernetes
-                            + " needs",
-                    byHand(seen, "install containerd 2.0 or later on the host, and ")
                             .and(Remedy.RETRY)));
         }
         return Optional.empty();

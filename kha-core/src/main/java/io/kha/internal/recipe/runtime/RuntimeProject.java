@@ -74,7 +74,12 @@ public enum RuntimeProject {
 
     /** The version of the program that is first in the PATH, without what a distribution appends. */
     Optional<Version> told(Seen seen) {
-        var said = CommandOutput.inTime(seen, question());
+        return told(seen, question());
+    }
+
+    /** The first version in a command's output. */
+    static Optional<Version> told(Seen seen, Read.Command question) {
+        var said = CommandOutput.inTime(seen, question);
         return TOLD.matcher(said.out()).results().findFirst().map(found -> Version.parse(found.group(1)));
     }
 

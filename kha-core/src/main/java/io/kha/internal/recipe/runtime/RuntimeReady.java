@@ -14,7 +14,6 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
-import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Scope;
@@ -137,10 +136,9 @@ public final class RuntimeReady extends NamedStep {
     /** Whether the kubelet asks the runtime for the driver and ignores its own configuration (KEP-4033). */
     public static boolean kubeletAsksRuntime(Seen seen, Cluster cluster) {
         return cluster.runtime().engine() == Engine.CONTAINERD
-                && (KubeadmDocuments.runtimeTellsDriver(cluster)
-                        || cluster.kubernetes().atLeast(1, 31)
-                                && RuntimeCheck.isVersion2(seen)
-                                && !askingIsOff(cluster));
+                && cluster.kubernetes().atLeast(1, 31)
+                && RuntimeCheck.isVersion2(seen)
+                && !askingIsOff(cluster);
     }
 
     private static boolean askingIsOff(Cluster cluster) {

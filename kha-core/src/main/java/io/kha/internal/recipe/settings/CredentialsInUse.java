@@ -222,7 +222,7 @@ record CredentialsInUse(Seen seen, Fleet fleet) {
                 : refused(
                         SIGNER,
                         "API servers that have yet to restart would reject the tokens of the new signing key",
-                        "All have to accept a key before one signs with it",
+                        "Every API server must accept a key before any of them signs with it",
                         Remedies.set(ARGS + SIGNER, former)
                                 .as("apply the new " + KEYS + " with the former signing key " + former
                                         + " first, and then the new signing key")

@@ -102,8 +102,8 @@ public final class DefinedFilesCheck extends NamedCheck implements ClassifyingCh
             return " is missing";
         }
         return DefinedFiles.differsInLineEndings(seen, path, file)
-                ? " has CRLF line endings instead of LF, and is otherwise as defined"
-                : " has another content, mode or owner than defined";
+                ? " differs from the definition only in its CRLF line endings"
+                : " differs from the definition in its content, mode or owner";
     }
 
     private static boolean hasItsFiles(Component program, Seen seen, Cluster cluster) {

@@ -108,7 +108,7 @@ public final class IssuerAccepted extends NamedStep implements MaintenanceStep, 
                     fleet,
                     seen.host().name(),
                     CredentialsInUse.flags(cluster).path() + " has no line with --" + AccountIssuers.FLAG,
-                    Remedies.manual("give the flag a line of its own there, with the issuer in use, and ")
+                    Remedies.manual("put the flag with the current issuer on a line of its own in that file, and ")
                             .and(Remedy.RETRY));
         }
         return Decision.change(

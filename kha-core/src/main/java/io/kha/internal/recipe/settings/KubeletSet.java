@@ -88,9 +88,9 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
             // The upgraded ConfigMap may leave the cgroup driver to the runtime.
             return Optional.of(Decision.refused(
                     seen.host().name(),
-                    "the kubelet's fields change before the node has the runtime for Kubernetes "
+                    "the kubelet's configuration would change before the node has the container runtime for Kubernetes "
                             + fleet.cluster().kubernetes(),
-                    "finish the upgrade with the kubelet's fields as they were, and change them afterwards"));
+                    "finish the upgrade with the former kubelet configuration, and change it afterwards"));
         }
         if (due.contains(SettingGroup.KUBELET)
                 && !KubernetesFiles.sent(fleet.cluster())

@@ -84,7 +84,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
         if (!SettingNotes.inForce(SettingGroup.ENDPOINT, seen, planned)
                 .orElse(endpoint)
                 .equals(endpoint)) {
-            return refused("the definition also has another endpoint", "change the endpoint" + FIRST);
+            return refused("the definition also changes the API endpoint", "change the endpoint" + FIRST);
         }
         return fleet.answers(Fleet.API)
                 ? ofNodes(fleet)
@@ -117,8 +117,8 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                         KubeletServing.SETTING,
                         Diagnostics.of(WOULD_FAIL + "on these nodes")
                                 .withDetail(
-                                        ", ",
-                                        "which are neither masters nor workers of the definition and so get no serving certificate: "
+                                        ". ",
+                                        "They get no serving certificate, because they are neither masters nor workers in the definition: "
                                                 + String.join(", ", others.keySet())),
                         Remedies.of(
                                         "remove these nodes first: by an apply that has them in ",

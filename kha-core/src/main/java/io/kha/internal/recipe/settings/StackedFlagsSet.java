@@ -70,14 +70,11 @@ public final class StackedFlagsSet extends FixedReadsStep implements Maintenance
                     "the definition changes the Kubernetes version and etcd's patches at the same time",
                     "apply the patches and the version one after the other");
         }
-        var minor = Release.of(cluster).stackedEtcd();
-        if (patched
-                && IMAGE.matcher(manifest)
-                        .results()
-                        .anyMatch(tag -> !tag.group(1).equals(minor))) {
+        var release = Release.of(cluster);
+        if (patched && IMAGE.matcher(manifest).results().anyMatch(tag -> !release.mayStack(tag.group(1)))) {
             return Decision.refused(
                     "kubeadm.patches",
-                    "kubeadm would write the manifest with etcd " + minor
+                    "kubeadm would write the manifest with etcd " + release.stackedEtcd()
                             + ", but the member has another minor version",
                     "keep the patches of etcd as they were");
         }

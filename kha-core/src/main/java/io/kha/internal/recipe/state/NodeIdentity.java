@@ -19,9 +19,11 @@ import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.Collections;
 import java.util.List;
@@ -43,9 +45,21 @@ public final class NodeIdentity {
                 : List.of(Read.text(Names.JOIN_DOCUMENT), Read.text(Names.INIT_DOCUMENT));
     }
 
+    /** All that {@link #isClone} may read of the clone and of the original. */
+    public static List<Read<?>> cloneReads(Cluster cluster) {
+        return Lists.concat(
+                List.of(Roles.KUBELET, Read.file(Notes.ETCD_FORMED), PEER, HostAddresses.READ),
+                reads(cluster),
+                cluster.etcd().isStacked() ? List.of() : MemberFlag.reads(cluster));
+    }
+
     /** The name under which the host has joined; empty if it is neither a node nor an external etcd member, or if that is unknown. */
     private static Optional<String> name(Seen seen, Cluster cluster) {
-        return Known.asked(() -> readName(seen, cluster)).flatMap(name -> name);
+        try {
+            return Known.asked(() -> readName(seen, cluster)).flatMap(name -> name);
+        } catch (UnknownRead u) {
+            throw u.with(cloneReads(cluster)); // no step declares the reads of the original
+        }
     }
 
     private static Optional<String> readName(Seen seen, Cluster cluster) {

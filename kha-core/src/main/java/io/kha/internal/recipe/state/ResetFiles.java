@@ -47,6 +47,7 @@ public final class ResetFiles {
             List.of("/var/log/pods", "/var/log/containers"),
             List.of("/var/lib/calico", "/var/log/calico", "/run/calico", "/run/nodeagent"),
             List.of("/var/lib/cilium", "/run/cilium", "/var/lib/kube-router"),
+            List.of("/opt/cni/bin/cilium-cni", "/etc/sysctl.d/99-zzz-override_cilium.conf"),
             Lists.with(KnownNetworks.NAMES, "kha").stream()
                     .map(network -> "/etc/cni/net.d/*" + network + "*")
                     .toList(),
@@ -67,7 +68,8 @@ public final class ResetFiles {
 
     /**
      * Networks, each with a sign of what only a boot removes. BPF programs on the host's own interface drop its traffic once their pinned
-     * maps are gone, and detaching all of them takes bpftool. SSH may come through WireGuard. IPVS takes ipvsadm.
+     * maps are gone, and detaching them takes bpftool, unless the script's {@code cilium_goes} holds. SSH may come through WireGuard. IPVS
+     * takes ipvsadm.
      */
     public static final List<String> LASTING = List.of(
             "Cilium=/sys/class/net/cilium_*",

@@ -103,7 +103,7 @@ public record ResetScope(Host host, List<String> lines) {
                                                         host.name(),
                                                         "the reset cannot delete etcd's data, because the disk that /etc/fstab has for "
                                                                 + paths + " is not mounted",
-                                                        "mount the disk, then plan again; if the disk is lost or is to keep the data, remove its line from /etc/fstab instead"))));
+                                                        "mount the disk, then plan again; if the disk is lost, or if you want to keep its data, remove its line from /etc/fstab instead"))));
     }
 
     /** Warns of what the planned resets leave on their hosts. */

@@ -62,7 +62,7 @@ public final class SystemPackages extends NamedStep {
             return Decision.refused(
                     seen.host().name(),
                     "the host runs " + family.unsupported()
-                            + ", but kha installs packages only in the families of Debian and of RHEL",
+                            + ", but kha installs packages only on the Debian and RHEL families",
                     "install the packages yourself, and take them out of the definition");
         }
         var missing = new TreeMap<String, String>();

@@ -86,8 +86,9 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
         var containerd = hasContainerd(seen.host(), fleet.cluster());
         var lifted = containerd && noted.getOrDefault(APPARMOR.key(), "").equals("1");
         if ((lifted || (containerd && seen.get(APPARMOR).equals("1")))
+                && !wanted.containsKey(APPARMOR.key())
                 && !ContainerdProfile.allowsSignals(seen, fleet)) {
-            wanted.putIfAbsent(APPARMOR.key(), "0");
+            wanted.put(APPARMOR.key(), "0");
         }
         var refusal = wanted.isEmpty() ? Optional.<Decision>empty() : overridden(wanted, seen, fleet.cluster());
         if (refusal.isPresent()) {
@@ -180,7 +181,8 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
                         String.join(", ", hosts),
                         "kha lifts AppArmor's restriction of unconfined processes (" + APPARMOR.key()
                                 + "), because under it this containerd keeps a container's processes from signalling each other",
-                        Remedies.manual("to keep the restriction, use containerd 2.3.8, 2.4.3 or later")));
+                        Remedies.manual(
+                                "to keep the restriction, use containerd 2.4.3 or later, or 2.3.8 or a later 2.3")));
     }
 
     /** Whether the host has settings from a definition. */

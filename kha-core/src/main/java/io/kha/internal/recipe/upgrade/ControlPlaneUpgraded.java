@@ -117,9 +117,6 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
             ops.add(RaftSnapshot.afterChanges(EtcdMember.of(seen.host(), fleet)));
         }
         var work = new ArrayList<>(List.of(AddonsUpgraded.DUE.begin()));
-        if (first && dropsDriver(cluster)) {
-            work.add(AddonScripts.editing("forget-cgroup-driver"));
-        }
         if (first
                 && AdmissionPlugins.enabled(cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER))
                         .filter(plugins -> !plugins.isEmpty())
@@ -234,11 +231,5 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
                         .using("gates_of=" + gates.getKey() + "\n")
                         .attached(Duration.ofMinutes(10), Map.of()))
                 .toList();
-    }
-
-    /** A definition that has the field itself keeps it, with the gate that allows it. */
-    private static boolean dropsDriver(Cluster cluster) {
-        return Release.of(cluster).runtimeTellsDriver()
-                && !cluster.kubeadm().kubelet().containsKey("cgroupDriver");
     }
 }

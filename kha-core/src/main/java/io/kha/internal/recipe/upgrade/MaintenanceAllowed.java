@@ -143,7 +143,7 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                 : Remedies.of("add all masters to the definition")
                         .orAfter(
                                 ". ",
-                                "If this one is to go, apply the definition with it in ",
+                                "To remove this master, apply the definition with it in ",
                                 Remedy.LEAVING.on(name),
                                 " first; a dead master can leave in the same apply");
         return Reported.refused(fleet, name, work + " needs all masters, and this master would stay behind", remedy);

@@ -42,7 +42,7 @@ public final class EtcdReleases {
     private static String ofKubeadm(String apiserver) {
         var found = KUBERNETES.matcher(apiserver);
         int minor = found.find() ? Integer.parseInt(found.group(1)) : 0;
-        return minor >= 37 ? "3.7.0" : minor >= 34 ? "3.6.8" : "3.5.24";
+        return minor >= 38 ? "3.7.3" : minor >= 37 ? "3.7.0" : minor >= 34 ? "3.6.8" : "3.5.24";
     }
 
     private static int minor(String version) {

@@ -50,7 +50,6 @@ public final class Containerd implements Daemon {
     public static boolean serves(SimulatedHost host, int kubelet) {
         var version = Version.parse(HostParts.of(host).containerd);
         return (kubelet < 26 || version.atLeast(1, 6))
-                && (kubelet < 38 || version.atLeast(2, 0))
                 && !(version.atLeast(2, 0) && host.text(CONFIGURATION).contains("\"io.containerd.runc.v1\""))
                 && (!HostParts.of(host).hasProgram(RELEASED)
                         || (HostParts.of(host).hasProgram("containerd-shim-runc-v2")

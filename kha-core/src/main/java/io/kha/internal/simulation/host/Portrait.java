@@ -52,7 +52,11 @@ public record Portrait(List<JsonNode> parts) {
         repository.add("container-selinux", "2.250-1.el9", "", "", "");
         all("packages").forEach(name -> of.packages.install(Map.of(name, "*"), false));
         all("programs").forEach(of::place);
-        each("files", (path, text) -> host.write(path, text.replace("$NAME", host.name())));
+        var user = all("user").findFirst().orElse("root");
+        each(
+                "files",
+                (path, text) ->
+                        host.write(path, text.replace("$NAME", host.name()).replace("$USER", user)));
         each("links", of.files::link);
         each("settings", of.kernel.defaults::put);
         all("services").forEach(name -> {

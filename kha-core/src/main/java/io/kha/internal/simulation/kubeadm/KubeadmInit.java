@@ -129,14 +129,15 @@ public final class KubeadmInit implements Program {
     static List<ObjectNode> objects(SimulatedHost host, ObjectNode cluster, String endpoint) {
         var version = asText(cluster.path("kubernetesVersion"));
         var repository = KubeadmConfig.repository(cluster);
-        boolean old = KubernetesPrograms.minor(version) < 21;
+        int minor = KubernetesPrograms.minor(version);
+        var tag = minor >= 38 ? "v1.15.0" : "v1.14.2";
         var values = Map.of(
                 "repository",
                 repository,
                 "version",
                 version,
                 "coredns",
-                repository + (old ? "/coredns:1.7.0" : "/coredns/coredns:v1.14.2"),
+                repository + (minor < 21 ? "/coredns:1.7.0" : "/coredns/coredns:" + tag),
                 "server",
                 "https://" + endpoint,
                 "authority",

@@ -126,9 +126,8 @@ public final class Kubelet implements Daemon {
                 && !host.file(KubeletUnit.SWAP_OFF).isFile(); // which turns swap off before each start
         var driver = DRIVER.matcher(config);
         int minor = KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet"));
-        boolean takesDriver = minor < 38 || config.contains("LegacyCgroupDriverFallback");
-        boolean agrees = !driver.find()
-                || (takesDriver && runtime(host).filter(driver.group(1)::equals).isPresent());
+        boolean agrees =
+                !driver.find() || runtime(host).filter(driver.group(1)::equals).isPresent();
         var folder = HostParts.of(host).kubeletOptions.dropIns();
         boolean whole = Stream.of(CONFIG, INSTANCE, KUBECONFIG, CERTIFICATE, "/var/lib/kubelet/cpu_manager_state")
                 .noneMatch(path -> host.file(path).isFile() && Files.isTorn(host.text(path)));

@@ -77,7 +77,6 @@ final class HostScripts implements Program {
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
             case "upgrade-addons" -> new ChangeScripts(host).upgradeAddons(input);
             case "forget-resolver" -> new KubeadmUpgrade(host).forget(SharedResolver.FIELD);
-            case "forget-cgroup-driver" -> new KubeadmUpgrade(host).forget("cgroupDriver:.*");
             case "keep-node-restriction" -> new KubeadmUpgrade(host).keepNodeRestriction();
             case "etcd-servers" -> new ChangeScripts(host).manifest(input, "kube-apiserver");
             case "renew" -> {

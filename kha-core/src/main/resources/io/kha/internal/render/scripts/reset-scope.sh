@@ -142,10 +142,21 @@ links_that_go() {
   done
 }
 
+# Whether the reset can take all of Cilium out of the kernel. That is known for 1.18 and later, which have the map cilium_ipcache_v2.
+# On kernels before 6.6 it takes tc. Encryption, XDP, IPIP and the routing rules for ENI and VTEP are left to a boot: SSH may depend on them.
+cilium_goes() {
+  local state maps=/sys/fs/bpf/tc/globals
+  [[ -e $maps/cilium_ipcache_v2 && ! -e $maps/cilium_encrypt_state ]] && have tc && state=$(ip -o link && ip rule) &&
+    ! grep -qE ' xdp|cilium_(wg|ipip|tunl|ip6tnl)|^(20|109|11[012]):\s+from ' <<<"$state"
+}
+
 # Prints the networks of which something stays in the kernel until the host boots.
 until_boot() {
   local each
-  for each in "${lasting[@]}"; do ! compgen -G "${each#*=}" >/dev/null || tell boot "${each%%=*}"; done
+  for each in "${lasting[@]}"; do
+    if [[ $each = Cilium=* ]] && cilium_goes; then continue; fi
+    ! compgen -G "${each#*=}" >/dev/null || tell boot "${each%%=*}"
+  done
   [ ! -d /var/lib/calico ] || have nft || tell boot Calico # it may have tables
 }
 

@@ -118,6 +118,35 @@ for link in /sys/class/net/tun-*; do
   [[ ! -e /sys/class/net/kube-bridge || ! $link =~ /tun-([0-9a-f]{11}|[0-9]{6,})$ ]] || ip link delete "${link##*/}"
 done
 for link in ${links[@]}; do [ ! -e "$link" ] || ip link delete "${link##*/}"; done
+remove_cilium() {
+  local link side found priority family table
+  for link in /sys/class/net/*; do
+    link=${link##*/}
+    [[ $link != lxc* && $link != bonding_masters ]] || continue # those of pods are vanishing, and the other is no link
+    for side in ingress egress; do
+      found=$(tc filter show dev "$link" $side)
+      sed -nE 's/.* pref ([0-9]+) bpf .* handle 0x1 cil_.*/\1/p' <<<"$found" | while read -r priority; do
+        tc filter delete dev "$link" $side pref "$priority" handle 1 bpf
+      done
+    done
+  done
+  for family in -4 -6; do
+    found=$(ip $family rule show) || [ $family = -6 ] # the kernel may lack IPv6
+    sed -nE 's/^(9|10):.* fwmark .* lookup (200[45])( .*)?$/\1 \2/p' <<<"$found" | while read -r priority table; do # those of its proxies
+      unroute table "$table"
+      ip $family rule delete pref "$priority" table "$table"
+    done
+    # It has moved the rule for local addresses behind these. systemd-networkd would delete one of another protocol.
+    grep -qE '^100:\s+from all lookup local' <<<"$found" || continue
+    grep -qE '^0:\s+from all lookup local' <<<"$found" || ip $family rule add pref 0 table local protocol kernel
+    ip $family rule delete pref 100 table local
+  done
+  rm -rf /sys/fs/bpf/cilium # which detaches the other programs
+  # An attached program drops packets without its maps. The last of them tells a repeated reset to come here.
+  find /sys/fs/bpf/tc/globals -name 'cilium_*' ! -name cilium_ipcache_v2 -delete
+  rm /sys/fs/bpf/tc/globals/cilium_ipcache_v2
+}
+if cilium_goes; then remove_cilium; fi
 for file in /etc/cni/net.d/*.cilium_bak; do [ -e "${file%.*}" ] || mv "$file" "${file%.*}"; done # Cilium has put aside those of others
 
 # Stopping the pods has taken time, in which something may have been mounted.

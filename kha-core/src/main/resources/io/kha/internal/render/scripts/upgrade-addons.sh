@@ -12,7 +12,7 @@ or_former() {
 If its settings are the cause, correct them with \`kubectl -n kube-system edit configmap $name\`, and in the definition if it has them."
 }
 
-# From 1.37 on kubeadm names the mode, because kube-proxy's default is going to change. Prints the ConfigMap's version.
+# kubeadm 1.37 is the first to name the mode, because kube-proxy warns without one. Prints the ConfigMap's version.
 name_mode() {
   local old
   old=$(system get configmap kube-proxy --ignore-not-found -o yaml) || return
@@ -21,8 +21,8 @@ name_mode() {
 
 if addon daemonset/kube-proxy; then
   [ "$by" = kha ] || wanted=$has
-  minor=${1#v1.} metadata=''
-  if [ "${minor%%.*}" -ge 37 ]; then
+  metadata=''
+  if [[ $1 = v1.37.* ]]; then
     within 60 'the ConfigMap kube-proxy cannot be changed' name_mode
     [[ ! $said =~ version=([0-9]+) ]] || metadata="{\"annotations\": {\"io.kha/digest\": \"${BASH_REMATCH[1]}\"}}" # spares the pods a second restart
   fi

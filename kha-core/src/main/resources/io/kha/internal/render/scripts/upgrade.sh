@@ -75,10 +75,11 @@ delete_mirror_pod() {
 
 # The kubelet puts a new static pod off for 10 to 15 s, because the former one is still ending. A change of the mirror pod makes it look again.
 # The UID keeps the change off the new mirror pod, and so ends the loop. This only saves time: kubeadm tells what does not start.
+# From 1.37 on the kubelet ignores changes of mirror pods (kubernetes#139522).
 wake_kubelet() {
   local uid turn
   uid=$(mirror_pod "$1")
-  [ -n "$uid" ] || return 0
+  [[ -n $uid && $(kubelet --version) =~ v1\.([0-9]+) ]] && ((BASH_REMATCH[1] < 37)) || return 0
   for turn in {1..15}; do
     sleep 0.7
     as_admin -n kube-system patch pod "$1-$master" --type merge \

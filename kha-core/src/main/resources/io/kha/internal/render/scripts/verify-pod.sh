@@ -51,7 +51,8 @@ peer() {
   [[ $1 != *:* ]] || full=$((full - 20))
   if ! within "$3" echoes "$1" 1; then echo "peer $1 silent"
   elif within "$3" echoes "$1" $((full - 12)) && within "$3" echoes "$1" $full; then echo "peer $1 ok"
-  else echo "peer $1 small"; fi
+  elif echoes "$1" 1 && echoes "$1" 1; then echo "peer $1 small" # an overloaded host loses small ones too
+  else echo "peer $1 silent"; fi
 }
 
 # knows NAME ADDRESS: by the pod's own resolver and search list.

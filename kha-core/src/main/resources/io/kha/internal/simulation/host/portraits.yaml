@@ -7,7 +7,8 @@
 #   settings   the kernel's settings beside the usual ones
 #   modules    modules that are missing, each with the package that has it
 #   disk       the root file system, in MiB
-#   files      path to text; $NAME is the host's name
+#   user       the default user of a cloud image
+#   files      path to text; $NAME is the host's name, and $USER the user
 #   links      path to target
 #   services   those that are enabled and run
 #   packages   those of the simulated repository that are installed
@@ -41,12 +42,14 @@ parts:
     links: {/etc/resolv.conf: ../run/systemd/resolve/stub-resolv.conf}
 
   cloud-init:
-    sources: ["canonical/cloud-init: cloudinit/config/cc_update_etc_hosts.py, cc_update_hostname.py and cc_mounts.py, templates/"]
+    sources: ["canonical/cloud-init: cloudinit/config/cc_update_etc_hosts.py, cc_update_hostname.py, cc_mounts.py and cc_ssh.py, cloudinit/ssh_util.py, config/cloud.cfg.tmpl, templates/"]
     assumed: The user data sets manage_etc_hosts, which not every cloud does. The templates are shortened. The root file system has grown with the disk.
     disk: {size: 39600, free: 37400}
     services: cloud-init
     files:
       /etc/fstab: "LABEL=root / auto defaults 0 1\n"
+      /root/.ssh/authorized_keys: |
+        no-port-forwarding,no-agent-forwarding,no-X11-forwarding,command="echo 'Please login as the user \"$USER\" rather than the user \"root\".';echo;sleep 10;exit 142" ssh-ed25519 AAAA
       /etc/cloud/cloud.cfg.d/90-user-data.cfg: "hostname: $NAME\nmanage_etc_hosts: true\n"
       /etc/cloud/templates/hosts.debian.tmpl: |
         ## template:jinja
@@ -73,6 +76,7 @@ parts:
     disk: {size: 19000, free: 11200}
     files: {/etc/fstab: "/dev/ubuntu-vg/ubuntu-lv / ext4 defaults 0 1\n/swap.img\tnone\tswap\tsw\t0\t0\n"}
   ubuntu-cloud:
+    user: ubuntu
     files: {/etc/cloud/cloud.cfg: "system_info: {distro: ubuntu}\n"}
   ubuntu-22.04:
     assumed: The release of the kernel.
@@ -115,6 +119,7 @@ parts:
     services: systemd-timesyncd
     packages: curl ethtool iptables socat
     programs: cpio
+    user: debian
     files: {/etc/cloud/cloud.cfg: "system_info: {distro: debian}\n"}
   debian-12:
     kernel: 6.1.0-40-amd64
@@ -152,6 +157,7 @@ parts:
   rocky-cloud:
     sources: ["rocky-linux/kickstarts: Rocky-9-GenericCloud-Base.ks and Rocky-10-GenericCloud-Base.ks: tar, and neither swap, firewalld nor kdump"]
     packages: tar
+    user: rocky
     files: {/etc/cloud/cloud.cfg: "system_info: {distro: rocky}\n"}
   rocky-9:
     kernel: 5.14.0-611.5.1.el9_7.x86_64
@@ -187,6 +193,7 @@ portraits:
     like: linux rpm resolved cloud-init
     sources: ["awslabs/amazon-eks-ami#1696, for SELinux", "aws/elastic-beanstalk-roadmap#293, for zram and the disk of 8 GiB"]
     assumed: The standard image, which has no installer. Only machines with up to 800 MiB get swap on zram. There is no iptables.
+    user: ec2-user
     kernel: 6.1.155-176.282.amzn2023.x86_64
     disk: {size: 8100, free: 6500}
     packages: tar policycoreutils-python-utils

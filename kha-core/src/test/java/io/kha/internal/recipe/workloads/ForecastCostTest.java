@@ -2,6 +2,7 @@ package io.kha.internal.recipe.workloads;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Allocated;
 import io.kha.fixtures.TakesTurns;
 import java.util.List;
 import java.util.Random;
@@ -16,7 +17,7 @@ class ForecastCostTest {
     @ParameterizedTest
     @ValueSource(strings = {"roomy", "full", "half leave"})
     @TakesTurns
-    void tenTimesTheClusterCostsAtMostTwelveTimes(String kind) throws ReflectiveOperationException {
+    void tenTimesTheClusterCostsAtMostTwelveTimes(String kind) {
         cost(1000, kind); // compiled code allocates less, which must not favour the large one
         long few = cost(100, kind);
         long many = cost(1000, kind);
@@ -27,7 +28,7 @@ class ForecastCostTest {
     }
 
     /** Thirty pods a worker, all in one namespace; each three have a Service, a budget and requests of their own. */
-    private static long cost(int workers, String kind) throws ReflectiveOperationException {
+    private static long cost(int workers, String kind) {
         var given = new GivenWorkloads();
         var nodes = IntStream.range(0, workers).mapToObj(i -> "w" + i).toList();
         nodes.forEach(node -> given.node(node, kind.equals("full") ? 28 : 48));
@@ -52,22 +53,12 @@ class ForecastCostTest {
                         });
             }
         }
-        long before = allocated();
+        long before = Allocated.bytes();
         var forecast = kind.equals("half leave")
                 ? given.forecast(List.of(), nodes.subList(0, workers / 2))
                 : given.forecast(nodes, List.of());
-        long cost = allocated() - before;
+        long cost = Allocated.bytes() - before;
         assertTrue(forecast.size() > 20 && forecast.size() <= 64);
         return cost;
-    }
-
-    /** By reflection, because the module does not read jdk.management. */
-    private static long allocated() throws ReflectiveOperationException {
-        var threads = Class.forName("java.lang.management.ManagementFactory")
-                .getMethod("getThreadMXBean")
-                .invoke(null);
-        return (long) Class.forName("com.sun.management.ThreadMXBean")
-                .getMethod("getCurrentThreadAllocatedBytes")
-                .invoke(threads);
     }
 }

@@ -164,6 +164,6 @@ public final class Rollout {
     private static String room(String why) {
         return why.contains("quota")
                 ? "raise the namespace's ResourceQuota, or ask for less: a rollout needs room for one more pod"
-                : "correct what the message names";
+                : "fix the cause in this message";
     }
 }

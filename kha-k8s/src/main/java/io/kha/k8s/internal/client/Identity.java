@@ -51,7 +51,7 @@ final class Identity extends X509ExtendedKeyManager {
         var kind = KINDS.stream()
                 .filter(k -> k.isInstance(key))
                 .findFirst()
-                .orElseThrow(() -> new InvalidKeyException("a kind of key that TLS does not know"));
+                .orElseThrow(() -> new InvalidKeyException("the key's type is not supported by TLS"));
         return (PrivateKey) Proxy.newProxyInstance(
                 Identity.class.getClassLoader(), new Class<?>[] {kind}, (_, method, arguments) -> {
                     var covered = this.key.get();

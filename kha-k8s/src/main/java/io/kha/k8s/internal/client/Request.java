@@ -21,7 +21,7 @@ public final class Request {
 
     private Request(String method, String target, @Nullable String contentType, byte[] body) {
         if (!WORDS.matcher(method + contentType).matches()) {
-            throw new IllegalArgumentException("a method or a content type that HTTP cannot carry");
+            throw new IllegalArgumentException("the HTTP method or content type is not valid");
         }
         this.method = method;
         this.target = NOT_IN_A_URL.matcher(target).replaceAll(found -> encoded(found.group()));

@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 final class AddonsAccepted extends ApiCheck {
     private static final String DAEMON_SETS = "/apis/apps/v1/daemonsets";
-    private static final Remedies APPLY = Remedy.APPLY.as("apply the cluster");
+    private static final Remedies APPLY = Remedy.APPLY.as("apply the definition");
 
     private record Workload(String kind, Doc object) {
         String name() {

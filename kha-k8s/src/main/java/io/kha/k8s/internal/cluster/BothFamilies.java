@@ -30,7 +30,7 @@ final class BothFamilies extends ApiCheck {
                         host.name(),
                         "the node lacks its second address " + second + "; it has " + String.join(", ", addresses),
                         Remedy.APPLY
-                                .as("apply the cluster")
+                                .as("apply the definition")
                                 .or(
                                         "if the plan has no changes, start the kubelet with --node-ip=",
                                         host.address(),

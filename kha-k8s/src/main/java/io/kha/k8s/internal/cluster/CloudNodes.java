@@ -32,7 +32,9 @@ final class CloudNodes extends ApiCheck {
                         Remedies.of(
                                 cloud.controller().isPresent()
                                                 || cloud.controllerChart().isPresent()
-                                        ? Remedy.APPLY.as("apply the cluster").or("if the controller runs,")
+                                        ? Remedy.APPLY
+                                                .as("apply the definition")
+                                                .or("if the controller runs,")
                                         : Remedies.of("install the cloud controller manager")
                                                 .orAfter(", ", "or give its manifest to the definition's cloudProvider")
                                                 .or("if it runs,"),

@@ -38,7 +38,7 @@ final class DnsAsDefined extends ApiCheck {
                     "the ConfigMap kube-system/coredns is missing, so no new pod of the DNS can start",
                     cluster.binaries().isPresent()
                                     || DnsChanges.replacement(cluster, api).isPresent()
-                            ? Remedy.APPLY.as("apply the cluster")
+                            ? Remedy.APPLY.as("apply the definition")
                             : installing("coredns", fleet.answering(cluster.masters())));
             return;
         }
@@ -55,8 +55,8 @@ final class DnsAsDefined extends ApiCheck {
             findings.warning(
                     Kind.DIFFERS,
                     "",
-                    "the DNS is not as defined: " + String.join("; ", changes.differences()),
-                    Remedy.APPLY.as("apply the cluster"));
+                    "the cluster DNS differs from the definition: " + String.join("; ", changes.differences()),
+                    Remedy.APPLY.as("apply the definition"));
         }
     }
 }

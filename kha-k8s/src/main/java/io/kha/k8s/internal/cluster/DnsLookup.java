@@ -96,7 +96,7 @@ final class DnsLookup extends ApiCheck {
             var select = "kubectl -n kube-system set selector service kube-dns k8s-app=kube-dns";
             findings.error(
                     "",
-                    "the Service kube-system/kube-dns has no endpoints, because its selector fits no ready pod: pods cannot resolve names",
+                    "the Service kube-system/kube-dns has no endpoints, because its selector matches no ready pod: pods cannot resolve names",
                     Remedies.of("run ", Remedies.command(List.of(), select)));
             return;
         }

@@ -9,12 +9,13 @@ import java.util.Set;
 /** The nodes that could take a pod of the cluster's DNS. */
 final class DnsNodes {
     /**
-     * The taints that keep no pod of kubeadm's DNS away: it tolerates those of masters ({@code master} before 1.25), and the last two stay for a
+     * The taints that keep no pod of kubeadm's DNS away: it tolerates those of masters ({@code master} before 1.25), and the others stay for a
      * moment on a node that has become Ready, or takes pods again.
      */
     private static final Set<String> NO_MATTER = Set.of(
             NodeRoles.CONTROL_PLANE,
             NodeRoles.MASTER,
+            "node.cilium.io/agent-not-ready",
             "node.kubernetes.io/not-ready",
             "node.kubernetes.io/unschedulable");
 

@@ -30,7 +30,7 @@ final class DnsPods extends ApiCheck {
         if (pods.isEmpty()) {
             boolean binaries = cluster.binaries().isPresent();
             var install = binaries
-                    ? Remedy.APPLY.as("apply the cluster")
+                    ? Remedy.APPLY.as("apply the definition")
                     : installing("coredns", fleet.answering(cluster.masters()));
             var own = KeyEdits.set(binaries ? "binaries.withoutDns" : "dns.managed", binaries)
                     .as("if you run a DNS of your own, say so in the definition with "

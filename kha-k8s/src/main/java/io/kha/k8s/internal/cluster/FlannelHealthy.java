@@ -43,7 +43,7 @@ final class FlannelHealthy extends ApiCheck {
         }
         var daemonSet = Doc.object(api, DAEMON_SET);
         if (daemonSet.isEmpty()) {
-            findings.error("", "the cluster has no flannel", Remedy.APPLY.as("apply the cluster"));
+            findings.error("", "the cluster has no flannel", Remedy.APPLY.as("apply the definition"));
             return;
         }
         DaemonSets.everywhere(
@@ -68,7 +68,7 @@ final class FlannelHealthy extends ApiCheck {
                     "flannel has told the other nodes the address " + told + ", not " + host.address()
                             + ": pods on other nodes cannot reach pods on this node",
                     Remedy.APPLY
-                            .as("apply the cluster, then verify again")
+                            .as("apply the definition, then verify again")
                             .or(
                                     "if the address stays, run ",
                                     Remedies.command(

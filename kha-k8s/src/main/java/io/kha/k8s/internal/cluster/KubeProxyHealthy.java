@@ -35,7 +35,7 @@ final class KubeProxyHealthy extends ApiCheck {
                             Kind.DIFFERS,
                             "",
                             "the cluster runs kube-proxy, but the definition has none",
-                            "plan the cluster: if kube-proxy was reinstalled, the plan deletes it, and otherwise the plan explains how to migrate away from kube-proxy"));
+                            "make a plan: if kube-proxy was reinstalled, the plan deletes it, and otherwise the plan explains how to migrate away from kube-proxy"));
             return;
         }
         var install = installing("kube-proxy", fleet.answering(cluster.masters()));
@@ -52,7 +52,7 @@ final class KubeProxyHealthy extends ApiCheck {
             findings.error(
                     "",
                     "the ConfigMap kube-system/kube-proxy is missing, so no new pod of kube-proxy can start",
-                    SystemAddon.KUBE_PROXY.isPutBack(cluster) ? Remedy.APPLY.as("apply the cluster") : install);
+                    SystemAddon.KUBE_PROXY.isPutBack(cluster) ? Remedy.APPLY.as("apply the definition") : install);
             return;
         }
         var server = KubeProxyEndpoint.server(cluster);
@@ -62,11 +62,11 @@ final class KubeProxyHealthy extends ApiCheck {
                     "",
                     "kube-proxy uses the API at "
                             + String.join(", ", config.get().servers()) + ", not at " + server,
-                    Remedy.APPLY.as("apply the cluster"));
+                    Remedy.APPLY.as("apply the definition"));
         }
         if (!KubeProxyConfig.isInForce(configMap.get(), daemonSet.get())) {
             findings.warning(
-                    "", "kube-proxy may run with an older configuration", Remedy.APPLY.as("apply the cluster"));
+                    "", "kube-proxy may run with an older configuration", Remedy.APPLY.as("apply the definition"));
         }
         var pods = Pods.of(api).labelled("k8s-app", "kube-proxy");
         var having = pods.nodes();

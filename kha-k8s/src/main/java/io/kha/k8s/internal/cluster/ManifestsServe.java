@@ -73,7 +73,7 @@ final class ManifestsServe extends ApiCheck {
                         Kind.DIFFERS,
                         "",
                         name + " is not as defined: " + ManifestsDrift.words(own),
-                        Remedy.APPLY.as("apply the cluster").orAfter(", ", "or put the change into the manifest"));
+                        Remedy.APPLY.as("apply the definition").orAfter(", ", "or put the change into the manifest"));
             }
         }
     }
@@ -95,13 +95,13 @@ final class ManifestsServe extends ApiCheck {
                             .toList());
             if (!kinds.isEmpty()) {
                 var remedy = Remedies.manual("install the CRD, unless an earlier add-on has it; then ")
-                        .and(Remedy.APPLY.as("apply the cluster"));
+                        .and(Remedy.APPLY.as("apply the definition"));
                 findings.error(Kind.DIFFERS, "", what + "; there is no CRD for " + Lists.few(kinds), remedy);
             } else if (due.stream()
                     .anyMatch(each -> Doc.object(api, each.path()).isEmpty())) {
-                findings.error(Kind.DIFFERS, "", what, Remedy.APPLY.as("apply the cluster"));
+                findings.error(Kind.DIFFERS, "", what, Remedy.APPLY.as("apply the definition"));
             } else {
-                findings.warning(Kind.DIFFERS, "", what, Remedy.APPLY.as("apply the cluster"));
+                findings.warning(Kind.DIFFERS, "", what, Remedy.APPLY.as("apply the definition"));
             }
         }
         if (!RolloutStatus.canBeAwaited(fleet)) {

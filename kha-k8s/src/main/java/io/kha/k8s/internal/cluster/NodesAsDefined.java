@@ -45,7 +45,7 @@ final class NodesAsDefined extends ApiCheck {
                                         .or("otherwise give the master its former address again")
                                         .orAfter(", ", "or replace it (a master cannot move to another address)")
                                 : Remedy.APPLY
-                                        .as("apply the cluster")
+                                        .as("apply the definition")
                                         .or(
                                                 "if the plan has no changes, start the kubelet with --node-ip=",
                                                 host.address()));
@@ -61,7 +61,7 @@ final class NodesAsDefined extends ApiCheck {
                                 + (isTainted(node) || cluster.mastersRunPods()
                                         ? ""
                                         : " and the taint, so it accepts ordinary pods"),
-                        Remedy.APPLY.as("apply the cluster, which gives the node its role again"));
+                        Remedy.APPLY.as("apply the definition, which gives the node its role again"));
             } else if (master) {
                 taint(node, cluster, findings);
             } else if (!roles.isEmpty()) {

@@ -59,7 +59,7 @@ final class NodesHealthy extends ApiCheck {
                             Kind.DIFFERS,
                             "",
                             host + " is out for repair, but has not been drained",
-                            Remedy.APPLY.as("apply the cluster before you switch the host off"));
+                            Remedy.APPLY.as("apply the definition before you switch the host off"));
                 }
                 continue;
             }
@@ -73,7 +73,7 @@ final class NodesHealthy extends ApiCheck {
                 findings.error(
                         host.name(),
                         seen,
-                        Remedies.of("install a pod network, because the definition brings none")
+                        Remedies.of("install a CNI plugin, because the definition has none")
                                 .or("if one is installed, ")
                                 .when(!ApiRecipe.hasNetwork(cluster) && seen.contains("network not ready"))
                                 .and("read the kubelet's log on the host with ")
@@ -103,7 +103,7 @@ final class NodesHealthy extends ApiCheck {
                         "the node is cordoned, so it accepts no new pods",
                         repair(node).isEmpty()
                                 ? Remedies.of("run ", Remedies.command(List.of(), "kubectl uncordon " + host.name()))
-                                : Remedy.APPLY.as("apply the cluster, which returns the repaired host to service"));
+                                : Remedy.APPLY.as("apply the definition, which returns the repaired host to service"));
             }
         }
         DaemonSets.stalled(api, findings);

@@ -40,7 +40,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
     static Remedies join(Host host) {
         var restart = Remedies.command(host, "systemctl restart kubelet");
         return Remedy.APPLY
-                .as("apply the cluster to join the host")
+                .as("apply the definition to join the host")
                 .orAfter(". ", "If the host had joined before, run ", restart, " there");
     }
 

@@ -58,7 +58,7 @@ final class PoliciesHold extends ApiCheck {
                     "kubectl -n kube-system describe pod -l app=" + PoliciesEnforced.NAME,
                     findings);
         } else if (cluster.network().enforcePolicies().orElseGet(() -> wasInstalled(api, cluster))) {
-            findings.error("", "the cluster has no NetworkPolicy controller", Remedy.APPLY.as("apply the cluster"));
+            findings.error("", "the cluster has no NetworkPolicy controller", Remedy.APPLY.as("apply the definition"));
         } else if (!policies(api).isEmpty()) {
             others(api, cluster, findings);
         }

@@ -37,7 +37,7 @@ final class PortsLeftFree extends ApiCheck {
                 if (ofHost) {
                     findings.warning(
                             node.name(),
-                            name + " wants " + port + ", and only one of them can listen there",
+                            name + " uses hostNetwork and " + port + ", so one of the two will fail to listen",
                             ServedPorts.REMEDY);
                 } else {
                     findings.error(

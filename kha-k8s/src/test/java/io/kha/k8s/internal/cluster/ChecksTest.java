@@ -182,7 +182,7 @@ class ChecksTest {
                                 + NodesReady.KEEP.text(Wording.JAVA),
                         "WARNING nodes/healthy m3: the node is cordoned, so it accepts no new pods: run `kubectl uncordon m3`",
                         "ERROR nodes/healthy w1: the host is not a node of the cluster: "
-                                + "apply the cluster to join the host. If the host had joined before, run `systemctl restart kubelet` there",
+                                + "apply the definition to join the host. If the host had joined before, run `systemctl restart kubelet` there",
                         "WARNING nodes/healthy: the definition does not name these nodes of the cluster: w9:"
                                 + " add them to the definition,"
                                 + " or name them in .leaving(..); nodes that joined with a join command from kha need not be listed"),
@@ -299,7 +299,7 @@ class ChecksTest {
                 .there(KubeProxyEndpoint.DAEMON_SET, ApiDocs.daemonSet(digest(elsewhere), 2, 2));
         assertEquals(
                 List.of("ERROR kube-proxy/healthy: kube-proxy uses the API at https://192.168.60.71:6443, not at"
-                        + " https://192.168.60.80:8443: apply the cluster"),
+                        + " https://192.168.60.80:8443: apply the definition"),
                 found(new KubeProxyHealthy(), given));
     }
 
@@ -320,7 +320,7 @@ class ChecksTest {
                 .there(Pods.PATH, ApiDocs.pods());
         assertEquals(
                 List.of("WARNING kube-proxy/healthy: kube-proxy may run with an older configuration: apply the"
-                        + " cluster"),
+                        + " definition"),
                 found(new KubeProxyHealthy(), given));
     }
 
@@ -329,7 +329,7 @@ class ChecksTest {
         var given = healthy().absent(KubeProxyEndpoint.CONFIG_MAP);
         assertEquals(
                 List.of(
-                        "ERROR kube-proxy/healthy: the ConfigMap kube-system/kube-proxy is missing, so no new pod of kube-proxy can start: apply the cluster"),
+                        "ERROR kube-proxy/healthy: the ConfigMap kube-system/kube-proxy is missing, so no new pod of kube-proxy can start: apply the definition"),
                 found(new KubeProxyHealthy(), given));
     }
 
@@ -397,7 +397,7 @@ class ChecksTest {
                         + " describe pod`",
                 found.getFirst());
         assertEquals(
-                List.of("ERROR flannel/healthy: the cluster has no flannel: apply the cluster"),
+                List.of("ERROR flannel/healthy: the cluster has no flannel: apply the definition"),
                 found(new FlannelHealthy(), healthy().absent(FlannelHealthy.DAEMON_SET)));
         var bridge = Examples.ha().with(c -> c.network(Cni.bridge("10.244.0.0/16")));
         assertEquals(List.of(), found(new FlannelHealthy(), new Given(bridge)));
@@ -423,7 +423,7 @@ class ChecksTest {
         assertEquals(
                 List.of("ERROR flannel/healthy m1: flannel has told the other nodes the address 10.0.2.15, not"
                         + " 192.168.60.71: pods on other nodes cannot reach pods on this node: apply the"
-                        + " cluster, then verify again; if the address stays, run `kubectl -n kube-flannel delete pods"
+                        + " definition, then verify again; if the address stays, run `kubectl -n kube-flannel delete pods"
                         + " --field-selector spec.nodeName=m1`, and read the log of the new pod"),
                 found(new FlannelHealthy(), healthy().there(NodesReady.NODES, nat)));
         var right = ApiDocs.list(node.formatted("192.168.60.71", ""));

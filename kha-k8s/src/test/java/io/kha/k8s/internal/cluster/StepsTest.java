@@ -369,6 +369,7 @@ class StepsTest {
         }
         for (var key : List.of(
                 "node-role.kubernetes.io/control-plane",
+                "node.cilium.io/agent-not-ready",
                 "node.kubernetes.io/not-ready",
                 "node.kubernetes.io/unschedulable")) {
             var given = dns("m1", "m1").there(NodesReady.NODES, with("m2", taint(key)));

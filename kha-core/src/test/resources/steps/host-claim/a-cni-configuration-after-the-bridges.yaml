@@ -1,4 +1,3 @@
-cluster: {network: flannel}
 given:
   m1: {files: {/etc/cni/net.d/87-podman-bridge.conflist: "{}"}}
 expect:
