@@ -33,6 +33,7 @@
 
   <dependencies>
     <dependency><groupId>io.kha</groupId><artifactId>kha-examples</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.kha</groupId><artifactId>kha-cli</artifactId><version>${project.version}</version></dependency>
     <!-- "provided" keeps Temporal off the class path of the benchmarks; bin/fleet adds target/temporal-classpath. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><version>${temporal.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-test-server</artifactId><version>${temporal.version}</version><scope>provided</scope></dependency>

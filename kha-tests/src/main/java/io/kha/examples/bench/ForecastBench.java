@@ -1,12 +1,11 @@
 package io.kha.examples.bench;
 
-import com.sun.management.ThreadMXBean;
 import io.kha.Cluster;
 import io.kha.Definition;
+import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.testing.SimulatedFleet;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,7 +32,7 @@ final class ForecastBench {
     private final Set<String> pinned = new TreeSet<>();
 
     private ForecastBench(int workers) {
-        cluster = Definition.parse(ScaleBench.definition("flannel", workers));
+        cluster = Definition.parse(definition("flannel", workers));
         fleet = SimulatedFleet.of(cluster);
         try (var kha = Kha.over(fleet)) {
             kha.apply(kha.plan(cluster.with(c -> c.kubernetes("1.35.6")))).orThrow();
@@ -60,6 +59,22 @@ final class ForecastBench {
         if (!over.isEmpty()) {
             throw new IllegalStateException("more than " + LIMIT + " times as much: " + over);
         }
+    }
+
+    /** Three masters behind a VIP, and workers that are listed one by one. */
+    static String definition(String network, int workers) {
+        return """
+                name: bench
+                kubernetes: 1.36.2
+                masters: [10.0.0.1, 10.0.0.2, 10.0.0.3]
+                endpoint: {vip: 10.0.0.10}
+                network: {%s: 100.64.0.0/10}
+                programs: {apt: {uri: "https://packages.example.org/k8s"}}
+                workers:
+                """.formatted(network)
+                + Hosts.range("10.0.1.1", workers).stream()
+                        .map(host -> "- " + host.address() + "\n")
+                        .collect(Collectors.joining());
     }
 
     private void addWorkload(int number) {
@@ -141,19 +156,18 @@ final class ForecastBench {
 
     /** The least of each figure. */
     private Map<String, Double> plans(Map<String, List<String>> added, Set<String> expected) {
-        var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         var figures = new LinkedHashMap<String, Double>();
         var hosts = new FleetWithPods(fleet, added);
         try (var kha = Kha.over(hosts)) {
             for (int turn = 0; turn < TURNS; turn++) {
                 System.gc();
-                long memory = allocated();
-                long cpu = system.getProcessCpuTime();
+                var began = Cost.soFar();
                 var plan = kha.plan(cluster);
+                var cost = Cost.soFar().minus(began);
                 figures.merge("reads of the API", (double) hosts.reads.getAndSet(0), Math::min);
                 figures.merge("their answers, kB", hosts.bytes.getAndSet(0) / 1e3, Math::min);
-                figures.merge(CPU, (system.getProcessCpuTime() - cpu) / 1e6, Math::min);
-                figures.merge(ALLOCATED, (allocated() - memory) / 1e6, Math::min);
+                figures.merge(CPU, cost.millis(), Math::min);
+                figures.merge(ALLOCATED, cost.megabytes(), Math::min);
                 requireForecast(plan, expected);
             }
         }
@@ -170,10 +184,5 @@ final class ForecastBench {
             throw new IllegalStateException(
                     "expected no error, and warnings of " + expected.size() + " workloads: " + plan.problems());
         }
-    }
-
-    /** By all threads, also those that have ended. */
-    private static long allocated() {
-        return ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes();
     }
 }

@@ -55,7 +55,7 @@ class ManyHostsTest {
     }
 
     private Map<String, Long> planned(String network, int workers) {
-        var text = ScaleBench.definition(network, workers);
+        var text = ForecastBench.definition(network, workers);
         long began = threads.getCurrentThreadAllocatedBytes();
         var cluster = Definition.parse(text);
         long read = threads.getCurrentThreadAllocatedBytes() - began;
@@ -72,14 +72,17 @@ class ManyHostsTest {
 
     @Test
     void a_new_worker_changes_nothing_on_the_others() {
-        var cluster = Definition.parse(ScaleBench.definition("flannel", 11));
-        var grown = Definition.parse(ScaleBench.definition("flannel", 12));
+        var cluster = Definition.parse(ForecastBench.definition("flannel", 11));
+        var grown = Definition.parse(ForecastBench.definition("flannel", 12));
         var fleet = SimulatedFleet.of(grown);
         try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run))) {
             kha.apply(kha.plan(cluster)).orThrow();
             fleet.forget();
             kha.apply(kha.plan(grown)).orThrow();
-            assertEquals(grown.workers().subList(11, 12), ScaleBench.changed(fleet, grown));
+            var changed = grown.workers().stream()
+                    .filter(host -> !fleet.log(host.name()).isEmpty())
+                    .toList();
+            assertEquals(grown.workers().subList(11, 12), changed);
             assertTrue(kha.plan(grown).isUpToDate());
         }
     }
