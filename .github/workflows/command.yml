@@ -13,12 +13,12 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/java
       - run: bin/release 99.0.0
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: portable
           path: target/release/kha-99.0.0-portable.zip
@@ -37,19 +37,19 @@ jobs:
       KHA_SIMULATED: hosts
     steps:
       - if: matrix.from == 'clone'
-        uses: actions/checkout@v5
+        uses: actions/checkout@v7
         with:
           persist-credentials: false
           path: kha
       - if: matrix.from == 'clone'
         uses: ./kha/.github/actions/java
       - if: matrix.from == 'zip'
-        uses: actions/setup-java@v5
+        uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
       - if: matrix.from == 'zip'
-        uses: actions/download-artifact@v7
+        uses: actions/download-artifact@v8
         with:
           name: portable
       - if: matrix.from == 'zip'

@@ -190,6 +190,12 @@ with_agent() { # NAME FILE,.. COMMAND..
   "${@:3}"
 }
 
+real_cilium() { # TEST NAME=VALUE..
+  need_lab
+  install_packages bpftool
+  with_agent cilium images,cilium-1.19.12.tgz,cilium-1.20.6.tgz with_helm 4 upgrades 1.33.4 1.34.3 "CiliumTest#$1" "${@:2}"
+}
+
 built_by() { # TOOL FILE..
   local file
   for file in "${@:2}"; do
@@ -241,7 +247,7 @@ quickstart() { # VERSION CLASS
   "$root/bin/lab-tests" --here proof "$@"
 }
 
-other_machine() { need_release newest; "$root/kha-tests/lab/machines/$1" "${@:2}"; } # TEST ARGUMENT..
+other_machine() { need_release newest; "$root/kha-tests/lab/machines/$1"; } # TEST
 
 released() { # COMMIT COMMAND..
   local old

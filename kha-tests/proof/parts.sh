@@ -12,7 +12,7 @@ release_check=(
 )
 
 flannel="flannel-0.28.11/flanneld,flannel-0.28.11/flannel,kube-router-2.12.1/kube-router"
-defaults=$flannel,containerd-2.3.4/containerd,runc-1.5.1/runc,coredns-1.14.7/coredns,etcd-3.6.5/etcd
+defaults=$flannel,containerd-2.3.9/containerd,runc-1.5.4/runc,cni-1.9.1/bridge,coredns-1.14.6/coredns,etcd-3.6.8/etcd,etcd-3.7.0/etcd
 
 # Calls its argument for each part with NAME MINUTES WHAT COMMAND..
 each_part() {
@@ -30,9 +30,10 @@ each_part() {
   "$1" broken 8 "clusters broken by hand, and changes of the endpoint" shared external hosts newest BrokenClusterTest LostRoutesTest KubeProxyTest RollingEndpointTest
   "$1" drill 17 "the drill, whole and killed" shared external hosts newest DrilledClusterTest
   "$1" interrupted 22 "a controller that is killed; power cuts and pulled cables, also during an apply" hosts newest KilledControllerTest PowerCutTest InterruptedTest
-  "$1" own-kernel 35 "a worker under qemu joins, loses power, is rebooted and reset" with_command upgrades 1.33.4 1.34.3 OwnKernelTest#joinsAndReachesServicesByIptables+comesBackAfterAPowerCutAndAReboot+isReset MASTERS=1 VMS=worker-1
+  "$1" own-kernel 35 "a worker with its own kernel joins, loses power, is rebooted and reset" with_command upgrades 1.33.4 1.34.3 OwnKernelTest#joinsAndReachesServicesByIptables+comesBackAfterAPowerCutAndAReboot+isReset MASTERS=1 VMS=worker-1
   "$1" own-kernel-upgrade 45 "it is upgraded, and reaches Services by nftables and IPVS" with_command upgrades 1.33.4 1.34.3 OwnKernelTest#joinsAndReachesServicesByIptables+isUpgradedAndReachesServicesByNftables+reachesServicesByIpvs MASTERS=1 VMS=worker-1
   "$1" own-kernel-selinux 40 "it joins again with NetworkManager and SELinux" with_command upgrades 1.33.4 1.34.3 OwnKernelTest#joinsAndReachesServicesByIptables+isReset+joinsAgainWithNetworkManagerOnceSelinuxIsPermissive MASTERS=1 VMS=worker-1
+  "$1" own-kernel-master 15 "the file of kha init on a master and a worker with cgroup v2, AppArmor and swap" with_command hosts MASTERS=1 VMS=master-1,worker-1 1.33.4 OwnKernelMasterTest
   "$1" power-cuts 20 "7 power cuts that lose writes, in a bring-up, a join, an upgrade, a rotation and a restore" upgrades 1.33.4 1.34.3 LostWritesTest MASTERS=1
   "$1" power-cuts-stacked 43 "14 with kubeadm's own etcd, packages and pulled images" upgrades 1.33.4 1.34.3 LostWritesTest MASTERS=1 ROUNDS=2 LAYOUT=stacked
   "$1" power-cuts-3 35 "7 with three masters" upgrades 1.33.4 1.34.3 LostWritesTest WORKERS=0
@@ -45,7 +46,7 @@ each_part() {
   "$1" secrets 4 "no secret is seen during a bring-up" audited hosts newest SecretsTest
   "$1" first-program 3 "the example FirstProgram, with flannel" with flanneld,flannel hosts newest FirstProgramTest
   "$1" tutorial 21 "docs/tutorial.md as it is written, from a local site and registry" with "$flannel" with_command upgrades 1.33.4 1.34.3 TutorialTest WORKERS=2
-  "$1" init 40 "the file of kha init with binaries near the defaults: upgraded with its etcd, power cut, two masters lost, rolled back" with "$defaults" with_command upgrades 1.33.4 1.34.3 InitOnHostsTest
+  "$1" init 40 "the file of kha init with the default versions: upgraded with its etcd under requests, power cut, two masters lost, rolled back" with "$defaults" with_command upgrades 1.36.4 1.37.3 InitOnHostsTest
   "$1" crictl 3 "Kubernetes 1.30, whose images are pulled by a real crictl" with crictl with_command hosts MASTERS=1 WORKERS=1 1.30.3 DownloadsOnHostsTest
   "$1" downloads-redhat 3 "one command builds hosts of the RHEL family from downloads" with_command hosts FAMILY=redhat MASTERS=1 WORKERS=1 1.34.3 DownloadsOnHostsTest
   "$1" bundle 7 "built from a bundle and upgraded from another, with site and registry off" with_helm 4 with_command upgrades 1.33.4 1.34.3 BundleOnHostsTest MASTERS=1 WORKERS=1
@@ -60,6 +61,9 @@ each_part() {
   "$1" flannel 11 "a real flannel: the deep verify passes, also after an upgrade and a reboot" with_agent flannel images.tar upgrades 1.33.4 1.34.3 RealNetworksTest#flannel MASTERS=1 WORKERS=1
   "$1" kube-router 12 "the same with kube-router, which enforces a NetworkPolicy; a reset leaves nothing of it" with_agent kube-router images.tar,kubeadm-kuberouter.yaml upgrades 1.33.4 1.34.3 RealNetworksTest#kubeRouter MASTERS=1 WORKERS=1
   "$1" calico 33 "real Calico enforces a NetworkPolicy through upgrades, a reboot and a restore; then flannel, and Calico's manifest" with "$flannel" with_agent calico images,calico-vxlan.yaml,tigera-operator-v3.31.7.tgz,tigera-operator-v3.32.1.tgz,crd.projectcalico.org.v1-v3.32.1.tgz with_helm 4 upgrades 1.33.4 1.34.3 CalicoTest MASTERS=1 WORKERS=1
+  "$1" cilium 25 "real Cilium beside kube-proxy: a NetworkPolicy through upgrades and a new worker; a reset leaves nothing of it" real_cilium besideKubeProxy MASTERS=1 WORKERS=2
+  "$1" cilium-replacement 25 "the same in place of kube-proxy" real_cilium inPlaceOfKubeProxy MASTERS=1 WORKERS=2
+  "$1" cilium-power-cut 15 "with three masters and no kube-proxy, pods start and reach Services while the first master is off" real_cilium theFirstMasterLosesPower WORKERS=1
   "$1" two-cards 2 "hosts with two network cards" with flanneld,flannel hosts newest TwoCardsTest
   "$1" ipv6 3 "IPv6 alone: pods and a Service answer, and the VIP moves" hosts IP=6 newest IpFamiliesTest
   "$1" dual-stack 3 "the same with IPv4 and IPv6, and kubeadm's own etcd" hosts IP=4,6 LAYOUT=stacked newest IpFamiliesTest
@@ -76,7 +80,6 @@ each_part() {
 
   "$1" fresh-debian 16 "sudo bin/quickstart and bin/test in a user's clone on a bare Debian 13" other_machine fresh-debian
   "$1" cgroup-v2 15 "the lab in a virtual machine with cgroup v2, AppArmor, swap and Docker, which it leaves as it was" other_machine cgroup-v2
-  "$1" cgroup-v2-master 27 "a whole master on the lab in that virtual machine" other_machine cgroup-v2 EmulatedMasterTest
   "$1" unfit-machines 2 "where real hosts cannot run, the quickstart says why and simulates them" other_machine unfit
   "$1" quickstart-1.20 14 "the quickstart with Kubernetes 1.20, and a power cut of what it made" quickstart 1.20.2 PowerCutTest
   "$1" kubeadm-1.7 5 "Kubernetes 1.7 by kubeadm, with a power cut" with flanneld,flannel hosts 1.7.0 OldKubernetesTest
@@ -165,7 +168,7 @@ each_part() {
   "$1" named-losses 3 "the plan of a reset names pods and volumes" hosts newest NamedLossesTest
   "$1" mistakes 16 "a dropped chart, a deleted worker, a label's typo and another key lose nothing that the plan does not name" with_helm 4 hosts WORKERS=2 newest MistakesOnHostsTest
   "$1" reset-mounts 2 "a reset of a host with mounts and links" hosts newest ResetMountsTest
-  "$1" cilium 14 "Cilium's real charts with stand-ins: installed, upgraded, a changed setting, and the VIP moves" with_helm 3,4 with_networks hosts MASTERS=1 WORKERS=1 newest 'NamedNetworksTest#cilium_behindAVip_withoutKubeProxy+cilium_behindProxies_withKubeProxy+cilium_behindProxies_withoutKubeProxy'
+  "$1" cilium-charts 14 "Cilium's real charts with stand-ins: installed, upgraded, a changed setting, and the VIP moves" with_helm 3,4 with_networks hosts MASTERS=1 WORKERS=1 newest 'NamedNetworksTest#cilium_behindAVip_withoutKubeProxy+cilium_behindProxies_withKubeProxy+cilium_behindProxies_withoutKubeProxy'
   "$1" calico-charts 16 "Calico's the same, hardened, and under another name" with_helm 3,4 with_networks hosts MASTERS=1 WORKERS=1 newest 'NamedNetworksTest#calico_behindAVip_withoutKubeProxy+calico_behindProxies_hardened'
   "$1" reset-networks 4 "resets with a plugin that needs the API, and with leftovers of the known networks" hosts MASTERS=1 WORKERS=1 newest ResetOfNetworksTest
 

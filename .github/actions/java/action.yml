@@ -4,7 +4,7 @@ description: Installs JDK 25 and Maven 3.10, and puts both on the PATH
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v5
+    - uses: actions/setup-java@v6
       with:
         distribution: temurin
         java-version: 25

@@ -18,7 +18,8 @@ layer_recipe() {
     case $1 in
         base) ;;
         tools) declare -f apt_in fill_tools; cat "$lab_home"/files/*.c ;;
-        vm) declare -f make_vm apt_in_vm apt_in; echo "$vm_packages" ;;
+        kernel) declare -f apt_in make_kernel fill_kernel; cat "$lab_home/files/kernel.config" ;;
+        vm) declare -f make_vm; echo "$vm_packages" ;;
         debian13) declare -f make_debian13 apt_in runtime_in containerd_config fill_containerd1; cat "$lab_home/files/runc" ;;
         redhat) declare -f apt_in rpm_close fill_redhat redhat_database; echo "${redhat_packages[@]}" "${redhat_lacks[@]}"; redhat_files host provided ;;
         *) declare -f apt_in runtime_in containerd_config "make_$1" "fill_$1"; cat "$lab_home/files/runc" ;;

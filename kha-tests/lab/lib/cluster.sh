@@ -31,7 +31,7 @@ prepare() {
     need_layer tools
     [ "$(node_layer)" != containerd2 ] || need_part sid containerd
     need_layer "$(node_layer)"
-    [ -z "$lab_vms" ] || { need qemu-system-x86 fdisk; need_layer vm; }
+    [ -z "$lab_vms" ] || { need fdisk; need_layer kernel; need_layer vm; }
     need_coredns
     kubernetes_prepare
     [ "$family" != redhat ] || { need_distribution; need_docker; need_kubernetes_rpms; }

@@ -27,6 +27,7 @@ stand_ins() {
     real_or crictl "$(compgen -G "$extras/crictl" || true)" files/crictl
     real_or "containerd on the site" "$(newest_extra containerd-)" "Debian's"
     real_or "runc on the site" "$(newest_extra runc-)" "Debian's"
+    real_or "CNI plugins on the site" "$(newest_extra cni-)" "Debian's"
     real_or pause '' files/pause.c
 }
 

@@ -84,9 +84,13 @@ site_nginx() {
 }
 
 site_tools() {
-    local work=$site/work etcd cni containerd runc runc_folder real name out
+    local work=$site/work etcd cni cni_folder containerd runc runc_folder real name out
     etcd=$("$(part sid etcd-server)/usr/bin/etcd" --version | sed -n 's/^etcd Version: //p')
-    cni=$(zcat "$(part sid containernetworking-plugins)"/usr/share/doc/*/changelog.Debian.gz | sed -n '1s/[^(]*(\([0-9.]*\).*/\1/p')
+    cni_folder=$(newest_extra cni-); cni=${cni_folder##*-}
+    if [ -z "$cni_folder" ]; then
+        cni_folder=$(part sid containernetworking-plugins)/usr/lib/cni
+        cni=$(zcat "$(part sid containernetworking-plugins)"/usr/share/doc/*/changelog.Debian.gz | sed -n '1s/[^(]*(\([0-9.]*\).*/\1/p')
+    fi
     containerd=$(containerd_version)
     runc_folder=$(newest_extra runc-); runc_folder=${runc_folder:-$(part "$lab_suite" runc)/usr/sbin}
     runc=$("$runc_folder/runc" --version | sed -n 's/^runc version \([0-9.]*\).*/\1/p')
@@ -95,7 +99,7 @@ site_tools() {
     cp "$(part sid etcd-server)"/usr/bin/{etcd,etcdutl} "$(part sid etcd-client)/usr/bin/etcdctl" "$work/$name/"
     site_archive "github.com/etcd-io/etcd/releases/download/v$etcd" "$name.tar.gz" SHA256SUMS "$work" "$name"
     name=cni-plugins-linux-amd64-v$cni.tgz
-    site_archive "github.com/containernetworking/plugins/releases/download/v$cni" "$name" "$name.sha256" "$(part sid containernetworking-plugins)/usr/lib/cni" .
+    site_archive "github.com/containernetworking/plugins/releases/download/v$cni" "$name" "$name.sha256" "$cni_folder" .
     site_containerd "$(part "$lab_suite" containerd)/usr/bin" 1.6.20 # for tests that replace it
     site_containerd "$(part sid containerd)/usr/bin" "$containerd"
     real=$(newest_extra containerd-)

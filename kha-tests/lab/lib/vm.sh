@@ -1,25 +1,46 @@
 # shellcheck shell=bash
-# A node with a kernel of its own: Debian 13 under qemu, with a disk as the installer leaves it on a machine with UEFI.
+# A node with a kernel of its own: Debian 13 on User-Mode Linux, a kernel that runs as a process and needs no KVM.
 
 is_vm() { [[ ,$lab_vms, = *,$1,* ]]; }
 
-vm_packages=systemd,systemd-sysv,systemd-resolved,udev,dbus,libpam-systemd,apparmor,openssh-server,sudo,ca-certificates,curl,iproute2,procps,kmod,zstd,e2fsprogs
-vm_packages+=,conntrack,ethtool,iptables,nftables,socat,ipset,ipvsadm # kha would install these, but the nodes have no repository
+vm_packages=systemd,systemd-sysv,systemd-resolved,udev,dbus,libpam-systemd,apparmor,openssh-server,sudo,ca-certificates,curl,iproute2,procps,kmod,e2fsprogs
+vm_packages+=,conntrack,ethtool,iptables,nftables,socat,ipset,ipvsadm,nginx-light,libnginx-mod-stream # kha would install these, but the nodes have no repository
 vm_root_offset=$((1 << 20))
 
-# make_vm FOLDER: disk.img, vmlinuz and initrd.img.
+# make_kernel FOLDER: linux and lib/modules, from Debian's source. Debian's own build cannot filter IPv4 packets, which Services need.
+make_kernel() {
+    local source
+    need_lists sid
+    source=$(private_apt sid apt-cache depends linux-source | awk '$1 == "Depends:" { print $2 }')
+    need_part sid "$source"
+    mkdir -p "$1/work/linux"
+    tar -C "$1/work/linux" --strip-components 1 -xf "$(part sid "$source")/usr/src/$source.tar.xz"
+    cp "$lab_home/files/kernel.config" "$1/work/linux/kernel/configs/lab.config"
+    over_base "$1/work" fill_kernel
+    mv "$1"/work/linux/out/* "$1"
+    rm -rf "$1/work"
+}
+
+fill_kernel() {
+    local make=(make -s -C /linux ARCH=um "-j$(nproc)")
+    apt_in make gcc libc6-dev flex bison bc perl "$1"
+    in_root "$1" "${make[@]}" defconfig lab.config
+    in_root "$1" "${make[@]}"
+    in_root "$1" "${make[@]}" INSTALL_MOD_PATH=out modules_install
+    cp "$1/linux/vmlinux" "$1/linux/out/linux"
+}
+
+# make_vm FOLDER: disk.img.
 make_vm() {
     local root=$1/root swap=5a5a5a5a-0000-4000-8000-000000000002
     bootstrap trixie "$vm_packages" "$root"
-    mkdir -p "$root/etc/initramfs-tools/conf.d"
-    printf 'MODULES=list\nRESUME=none\nCOMPRESSLEVEL=1\n' >"$root/etc/initramfs-tools/conf.d/lab"
-    echo virtio_blk >"$root/etc/initramfs-tools/modules"
-    apt_in_vm -o Dpkg::Options::=--force-confold initramfs-tools linux-image-cloud-amd64 "$root"
+    printf '[Match]\nOriginalName=vec0\n\n[Link]\nName=eth0\n' >"$root/etc/systemd/network/10-eth0.link"
+    ln -sf ../run/systemd/resolve/stub-resolv.conf "$root/etc/resolv.conf"
     echo "# The lab's nodes have no way to the Internet." >"$root/etc/apt/sources.list"
-    printf '/dev/vda1 / ext4 errors=remount-ro 0 1\nUUID=%s none swap sw 0 0\n' $swap >"$root/etc/fstab"
+    printf '/dev/ubda1 / ext4 errors=remount-ro 0 1\nUUID=%s none swap sw 0 0\n' $swap >"$root/etc/fstab"
     in_root "$root" systemctl --root=/ enable systemd-networkd.service
+    in_root "$root" systemctl --root=/ disable nginx.service
     in_root "$root" systemctl --root=/ mask apt-daily.timer apt-daily-upgrade.timer e2scrub_all.timer fstrim.timer
-    cp "$root"/boot/vmlinuz-* "$1/vmlinuz"; cp "$root"/boot/initrd.img-* "$1/initrd.img"
 
     truncate -s 21G "$1/disk.img"
     printf 'label: gpt\nstart=1MiB, size=20GiB, type=linux\nsize=256MiB, type=swap\n' | sfdisk -q "$1/disk.img"
@@ -36,24 +57,32 @@ vm_make() {
     cp --sparse=always "$(layer vm)/disk.img" "$(disk_file "$1")"
     mount -o loop,offset=$vm_root_offset "$(disk_file "$1")" "$root"
     node_identity "$1"
-    : >"$(node_folder "$1")/kernel-options"
+    cp -a "$(layer kernel)/lib/modules" "$root/usr/lib/"
+    echo security=apparmor >"$(node_folder "$1")/kernel-options"
     echo "DNS=$(numbered 1)" >>"$root/etc/systemd/network/10-eth0.network"
+    # The kubelet does not start without a clock speed, which this kernel does not state.
+    printf 'processor\t: %s\ncpu MHz\t\t: 2000.000\nphysical id\t: 0\ncore id\t\t: %s\n\n' 0 0 1 1 >"$root/etc/cpuinfo"
+    echo '/etc/cpuinfo /proc/cpuinfo none bind 0 0' >>"$root/etc/fstab"
     tar -C "$root" -cf "$root.tar" etc/ssh/ssh_host_{ed25519,ecdsa,rsa}_key.pub
     umount "$root"
     tar -C "$root" -xf "$root.tar"; rm "$root.tar"
 }
 
-# vm_run NODE: until it is switched off, or succeeds when it restarts. What the guest has not written is lost with qemu, so the machine need not flush the file.
+# vm_run NODE: until it is switched off, or succeeds when it restarts. What the guest has not written is lost with its process.
+# For a restart the kernel executes its argv[0], so that is a program that does nothing.
 vm_run() {
-    local machine=(-accel 'tcg,thread=multi,tb-size=1024' -cpu 'qemu64,-cx16') # with qemu 7.2, cmpxchg16b can corrupt the flags, and the guest panics
-    [ ! -w /dev/kvm ] || machine=(-accel kvm -cpu host)
-    inside qemu-system-x86_64 -nodefaults -display none -no-reboot -machine q35 "${machine[@]}" -smp 2 -m 6144 -serial stdio \
-        -kernel "$(layer vm)/vmlinuz" -initrd "$(layer vm)/initrd.img" \
-        -append 'root=/dev/vda1 ro console=ttyS0 quiet net.ifnames=0 mitigations=off no_timer_check tsc=reliable init_on_alloc=0'" $(cat "$(node_folder "$1")/kernel-options")" \
-        -drive "file=$(disk_file "$1"),format=raw,if=virtio,cache=unsafe" -device virtio-rng-pci \
-        -netdev "tap,id=lab,ifname=$(cable "$1"),script=no,downscript=no" \
-        -device "virtio-net-pci,netdev=lab,mac=52:54:00:00:00:$(address "$1" 4 | awk -F. '{ printf "%02x", $4 }'),romfile=" || return
-    [[ $(grep -a 'reboot: ' "$(node_folder "$1")/console.log" | tail -n 1) = *Restarting* ]] # qemu ends with 0 in both cases
+    local options
+    read -ra options <"$(node_folder "$1")/kernel-options"
+    # A raw socket on a veth pair, because with two CPUs the guest's driver crashes on a tap device.
+    inside ip link add "$(cable "$1")" type veth peer name "vm-$1"
+    inside ip link set "vm-$1" arp off addrgenmode none up
+    plug "$1" # first, because the guest's driver hangs after a packet that its cable does not take
+    # shellcheck disable=SC2016 # for the inner shell
+    inside bash -c 'exec -a true "$0" "$@"' "$(layer kernel)/linux" \
+        seccomp=on ncpus=2 mem=4G "uml_dir=$(node_folder "$1")" con=null con0=null,fd:1 ssl=null systemd.mask=getty.target quiet init_on_alloc=0 \
+        "ubd0=$(disk_file "$1")" root=/dev/ubda1 ro "${options[@]}" \
+        "vec0:transport=raw,gro=1,ifname=vm-$1,mac=52:54:00:00:00:$(address "$1" 4 | awk -F. '{ printf "%02x", $4 }')" || return
+    [[ $(grep -a 'reboot: ' "$(node_folder "$1")/console.log" | tail -n 1) = *Restarting* ]] # it ends with 0 in both cases
 }
 
 # vm_change NODE WHAT COMMAND..: switches it off, and runs COMMAND with the path of its mounted disk.

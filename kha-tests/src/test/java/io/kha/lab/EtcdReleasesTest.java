@@ -1,12 +1,14 @@
 package io.kha.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Etcd;
 import io.kha.Plan;
+import io.kha.RunFailedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -56,12 +58,25 @@ class EtcdReleasesTest extends OnTheLab {
         assertTrue(plan.errors().toString().contains(reason), plan::summary);
     }
 
+    /** The binaries of 3.7 do not name their release, so only the apply can ask them. No member may restart. */
+    private void stops(Cluster wanted, String reason) {
+        var before = processes();
+        var stopped = assertThrows(
+                RunFailedException.class, () -> kha.apply(kha.plan(wanted)).orThrow());
+        assertTrue(stopped.getMessage().contains(reason), stopped::getMessage);
+        assertEquals(before, processes());
+    }
+
+    private List<String> processes() {
+        return masters().stream().map(host -> script.ssh(host, "pidof etcd")).toList();
+    }
+
     @Test
     @Order(1)
     void theMembersGoTo36() {
         runs("3.5", Map.of());
         persistently("create", "secret", "generic", "oldest");
-        refuses(kha.plan(on("3.7")), "3.6");
+        stops(on("3.7"), "3.6");
         refuses(kha.plan(on("3.6", Map.of("enable-v2", "true"))), "enable-v2");
         runs("3.6", Map.of());
         persistently("get", "secret", "oldest");
@@ -70,10 +85,8 @@ class EtcdReleasesTest extends OnTheLab {
 
     @Test
     @Order(2)
-    void theyGoTo37AfterASnapshot() {
-        refuses(kha.plan(on("3.7")), "still has entries of etcd 3.5");
-        become(on("3.6", Map.of("snapshot-count", "1")));
-        refuses(kha.plan(on("3.7", Map.of("experimental-initial-corrupt-check", "true"))), "experimental-");
+    void theyGoTo37WithEntriesOf35InTheirLogs() {
+        stops(on("3.7", Map.of("experimental-initial-corrupt-check", "true")), "experimental-");
         runs("3.7", SMALL);
         persistently("get", "secret", "oldest");
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.examples.Lab;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * The file of {@code kha init} on three masters. Only addresses and the version are replaced, and it gets {@linkplain LabSite#lines the
- * lab's three lines}. The upgrade goes to {@code KHA_LAB_UPGRADES}, and takes etcd from 3.5 to 3.6. The stages keep their files in the
+ * lab's three lines}. The upgrade goes to {@code KHA_LAB_UPGRADES}, and takes etcd from 3.6 to 3.7. The stages keep their files in the
  * lab, so that {@code bin/lab-tests --here} can repeat one.
  */
 @Tag("proof")
@@ -43,11 +42,7 @@ class InitOnHostsTest {
     @Test
     @Order(1)
     void isBuilt() throws Exception {
-        user.types("rm -f cluster.yaml; kha init");
-        user.write("cluster.yaml", Files.readString(home.resolve("cluster.yaml")) + user.site.lines());
-        define("masters", "[" + lab.get("LAB_MASTERS").replace(" ", ", ") + "]");
-        define("workers", "[" + lab.get("LAB_WORKERS").replace(" ", ", ") + "]");
-        define("kubernetes", earlier);
+        user.inits(earlier, user.site.lines());
         user.write("passphrase", "a passphrase for one test\n");
         user.types("kha apply");
         user.types("kha kubeconfig admin.conf");
@@ -61,16 +56,19 @@ class InitOnHostsTest {
         user.types(KUBECTL + "create configmap earlier");
         user.types("kha backup earlier.backup" + KEY);
         user.types(KUBECTL + "create configmap later");
-        etcdIs("3.5");
-        define("kubernetes", later);
-        user.types("kha apply");
-        user.types("kha verify --deep");
         etcdIs("3.6");
+        user.defines("kubernetes", later);
+        try (var requests = new ProxiedRequests("worker-1")) {
+            user.types("kha apply");
+            assertEquals(List.of(), requests.failed());
+        }
+        user.types("kha verify --deep");
+        etcdIs("3.7");
         assertEquals(
                 "", script.ssh("master-1", "find /proc/$(pidof etcd)/root/usr -name sh"), "etcd's image has a shell");
     }
 
-    /** After the upgrade, so that etcd 3.6 starts on what 3.5 has written. */
+    /** After the upgrade, so that etcd 3.7 starts on what 3.6 has written. */
     @Test
     @Order(3)
     void comesBackAfterAPowerCut() throws Exception {
@@ -103,20 +101,20 @@ class InitOnHostsTest {
                 List.of(),
                 confirmed.stream().filter(name -> !kept.contains(name)).toList());
         System.out.println("    all " + confirmed.size() + " confirmed writes are back");
-        etcdIs("3.6");
+        etcdIs("3.7");
     }
 
     @Test
     @Order(6)
     void isRolledBack() throws Exception {
-        define("kubernetes", earlier);
+        user.defines("kubernetes", earlier);
         user.types("kha restore earlier.backup --confirm prod" + KEY);
         becomesHealthy();
         var kept = configMaps();
         assertTrue(kept.contains("earlier"), kept::toString);
         assertFalse(kept.contains("later"), kept::toString);
         user.hasCluster(earlier);
-        etcdIs("3.5");
+        etcdIs("3.6");
     }
 
     @Test
@@ -144,11 +142,6 @@ class InitOnHostsTest {
                                 "configmap",
                                 name))
                         .ok());
-    }
-
-    private void define(String key, String value) throws IOException {
-        var file = home.resolve("cluster.yaml");
-        Files.writeString(file, Files.readString(file).replaceFirst("(?m)^" + key + ": .*", key + ": " + value));
     }
 
     private void becomesHealthy() throws Exception {

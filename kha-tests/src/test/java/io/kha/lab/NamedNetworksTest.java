@@ -46,9 +46,6 @@ class NamedNetworksTest extends OnTheLab {
 
     @BeforeAll
     void prepare() throws IOException {
-        for (var host : HOSTS) { // /sys of a lab's host is a tmpfs, which lacks this folder of Cilium's chart
-            script.ssh(host, "mount -o remount,rw /sys && mkdir -p /sys/fs/bpf && mount -o remount,ro /sys");
-        }
         standIns = new NetworkStandIns(Path.of(lab.get("KHA_LAB_NETWORKS")));
         var image = NetworkStandIns.image(
                 lab,

@@ -70,6 +70,21 @@ final class Newcomer {
                         lab.get("LAB_VIP"));
     }
 
+    /** Writes the file of {@code kha init} with the lab's addresses, this version, and further lines. */
+    void inits(String version, String lines) throws IOException, InterruptedException {
+        types("rm -f cluster.yaml; kha init");
+        write("cluster.yaml", Files.readString(home.resolve("cluster.yaml")) + lines);
+        defines("masters", "[" + lab.get("LAB_MASTERS").replace(" ", ", ") + "]");
+        defines("workers", "[" + lab.get("LAB_WORKERS").replace(" ", ", ") + "]");
+        defines("kubernetes", version);
+    }
+
+    /** Replaces the value of a key that has a line of its own in {@code cluster.yaml}. */
+    void defines(String key, String value) throws IOException {
+        var file = home.resolve("cluster.yaml");
+        Files.writeString(file, Files.readString(file).replaceFirst("(?m)^" + key + ": .*", key + ": " + value));
+    }
+
     void write(String name, String text) throws IOException {
         System.out.println("--- " + name + "\n" + text);
         Files.writeString(home.resolve(name), text);

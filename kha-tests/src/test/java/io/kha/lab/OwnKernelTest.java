@@ -35,7 +35,7 @@ class OwnKernelTest {
     @BeforeAll
     void hasBareHosts(@TempDir Path home) throws IOException {
         user = new Newcomer(home, first, later);
-        assertTrue(script.ssh(WORKER, "cat /proc/swaps").contains("/dev/vda2"));
+        assertTrue(script.ssh(WORKER, "cat /proc/swaps").contains("/dev/ubda2"));
         assertEquals("cgroup2fs", script.ssh(WORKER, "stat -fc %T /sys/fs/cgroup"));
         assertEquals("Y", script.ssh(WORKER, "cat /sys/module/apparmor/parameters/enabled"));
     }

@@ -13,10 +13,11 @@ final class ProxiedRequests implements AutoCloseable {
     private static final String START = """
             systemctl -q stop UNIT 2>/dev/null
             cat >/run/UNIT.sh <<'END'
+            node=$(openssl x509 -noout -subject -in /var/lib/kubelet/pki/kubelet-client-current.pem)
             while sleep 0.5; do
               now=SERVER server=${now:-$server}
               curl -s -o /dev/null -m 30 --cacert /etc/kubernetes/pki/ca.crt --cert /var/lib/kubelet/pki/kubelet-client-current.pem \\
-                -w "$EPOCHSECONDS %{time_total} %{http_code} %{errormsg}\\n" "$server/api/v1/nodes/$HOSTNAME" &
+                -w "$EPOCHSECONDS %{time_total} %{http_code} %{errormsg}\\n" "$server/api/v1/nodes/${node##*system:node:}" &
             done >/run/UNIT
             END
             systemd-run --collect --unit UNIT bash /run/UNIT.sh

@@ -30,6 +30,6 @@ class TutorialPageTest {
                 }
             }
         }
-        assertEquals(List.of("1.35.12", "1.35.12", "1.36.8"), versions);
+        assertEquals(List.of("1.36.8", "1.36.8", "1.37.4"), versions);
     }
 }
