@@ -5,6 +5,7 @@ import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.InvalidClusterException;
 import io.kha.Inventory;
 import io.kha.Wording;
 import java.io.IOException;
@@ -33,6 +34,16 @@ import picocli.CommandLine.Option;
 final class Init extends Subcommand {
     /** When kha's default versions were last current. docs/contributing/defaults.md says when to move it. */
     static final LocalDate DEFAULTS = LocalDate.of(2027, 1, 8);
+
+    private record Cidrs(String pods, String services) {}
+
+    /** The starter's CIDRs, wider ones with a /24 for each of many nodes, and others for hosts that have addresses in those. */
+    private static final List<Cidrs> CIDRS = List.of(
+            new Cidrs("10.244.0.0/16", "10.96.0.0/12"),
+            new Cidrs("10.240.0.0/14", "10.96.0.0/12"),
+            new Cidrs("10.224.0.0/11", "10.96.0.0/12"),
+            new Cidrs("172.20.0.0/14", "172.24.0.0/16"),
+            new Cidrs("100.96.0.0/11", "100.64.0.0/13"));
 
     @Option(
             names = "--inventory",
@@ -76,7 +87,7 @@ final class Init extends Subcommand {
             found = masters == null ? found : found.mastersFrom(masters);
             found = workers == null ? found : found.workersFrom(workers);
             found = etcd == null ? found : found.etcdFrom(etcd);
-            var made = found.convert(withPodCidrFor(found.hosts(), Definition.parse(text)));
+            var made = found.convert(withCidrsFor(found.hosts(), Definition.parse(text)));
             warnings.addAll(made.warnings());
             terminal().warn(warnings);
             people().print(made.summary());
@@ -97,20 +108,22 @@ final class Init extends Subcommand {
         return Main.DONE;
     }
 
-    /** Widens or moves the starter's pod CIDR, 10.244.0.0/16, so that it has a /24 for each host and contains none of them. */
-    private static Cluster withPodCidrFor(List<Host> hosts, Cluster starter) {
-        int bits = hosts.size() > 1024 ? 5 : hosts.size() > 256 ? 2 : 0;
-        var taken = hosts.stream()
-                .map(Host::address)
-                .filter(address -> address.matches("10(\\.\\d{1,3}){3}"))
-                .map(address -> Integer.parseInt(address.split("\\.", -1)[1]) >> bits)
-                .toList();
-        int block = 244 >> bits;
-        while (taken.contains(block) && block > 128 >> bits) { // the Services' CIDR is below
-            block--;
+    /** The starter with the first {@link #CIDRS} that the definition's checks accept for these hosts, or else as it is. */
+    private static Cluster withCidrsFor(List<Host> hosts, Cluster starter) {
+        for (var cidrs : CIDRS) {
+            try {
+                var fitted = starter.with(c -> c.masters(hosts.stream().limit(1).toList())
+                        .workers(hosts.stream().skip(1).toList())
+                        .network(starter.network().podSubnet(cidrs.pods()))
+                        .serviceSubnet(cidrs.services()));
+                if (fitted.warnings().stream().noneMatch(it -> it.where().equals("serviceSubnet"))) {
+                    return fitted;
+                }
+            } catch (InvalidClusterException _) {
+                // If none fits, the conversion reports why.
+            }
         }
-        var pods = "10.%s.0.0/%s".formatted(block << bits, 16 - bits);
-        return starter.with(c -> c.network(starter.network().podSubnet(pods)));
+        return starter;
     }
 
     private List<Diagnostic> outdatedDefaults() {

@@ -738,8 +738,9 @@ class MainTest {
     @Test
     void anInventoryThatDoesNotFitTheFirstDefinitionNamesKeys() throws IOException {
         Files.writeString(
-                folder.resolve("hosts.ini"), "[kube_control_plane]\n10.0.0.1\n[kube_node]\nw[1:300].example.org\n");
-        kha(1, "init --inventory ./hosts.ini").says("a longer nodePrefix");
+                folder.resolve("hosts.ini"),
+                "[kube_control_plane]\n10.244.0.1\n[kube_node]\n10.240.0.1\n172.20.0.1\n100.96.0.1\n");
+        kha(1, "init --inventory ./hosts.ini").says("network", "10.244.0.0/16 contains the address of");
     }
 
     @Test
@@ -838,16 +839,24 @@ class MainTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"255, 1, 10.244.0.0/16", "1, 244, 10.243.0.0/16", "256, 245, 10.240.0.0/14", "1024, 1, 10.224.0.0/11"})
-    void anInventoryGetsAPodCidrThatFitsItsHosts(int workers, int network, String pods) throws IOException {
+    @CsvSource({
+        "255, 1, 10.244.0.0/16, 10.96.0.0/12",
+        "1, 100, 172.20.0.0/14, 172.24.0.0/16",
+        "256, 245, 10.240.0.0/14, 10.96.0.0/12",
+        "1024, 1, 10.224.0.0/11, 10.96.0.0/12",
+        "1024, 244, 100.96.0.0/11, 100.64.0.0/13"
+    })
+    void anInventoryGetsCidrsThatFitItsHosts(int workers, int network, String pods, String services)
+            throws IOException {
         Files.writeString(
                 folder.resolve("hosts"),
                 IntStream.range(0, workers)
                         .mapToObj(i -> "w%d ansible_host=10.%d.%d.%d\n".formatted(i, network, i / 200, 1 + i % 200))
                         .collect(Collectors.joining("", "[masters]\nm ansible_host=10.0.0.1\n[workers]\n", "")));
         kha(0, "init --inventory ./hosts");
-        assertEquals(
-                pods, Definition.read(folder.resolve("cluster.yaml")).network().podSubnet());
+        var cluster = Definition.read(folder.resolve("cluster.yaml"));
+        assertEquals(pods, cluster.network().podSubnet());
+        assertEquals(services, cluster.serviceSubnet());
     }
 
     @Test
