@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../kha-core/src/main/resources/io/kha/cluster.schema.json
 # A cluster with load balancer addresses, ingress, metrics and local volumes: see docs/guides/build/addons.md.
 name: apps
-kubernetes: 1.34.3
+kubernetes: 1.37.4
 masters: [192.168.60.71, 192.168.60.72, 192.168.60.73]
 workers: [192.168.60.81, 192.168.60.82]
 endpoint: {vip: 192.168.60.80}

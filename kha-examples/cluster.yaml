@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../kha-core/src/main/resources/io/kha/cluster.schema.json
 name: prod
-kubernetes: 1.36.2
+kubernetes: 1.37.4
 masters: [192.168.60.71, 192.168.60.72, 192.168.60.73]
 workers:
   - 192.168.60.81

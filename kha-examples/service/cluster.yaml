@@ -1,5 +1,5 @@
 name: demo
-kubernetes: 1.36.2
+kubernetes: 1.37.4
 masters: [192.168.60.71, 192.168.60.72, 192.168.60.73]
 workers: [192.168.60.74, 192.168.60.75]
 endpoint:

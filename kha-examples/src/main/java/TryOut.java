@@ -4,7 +4,7 @@ import io.kha.testing.SimulatedFleet;
 
 void main() {
     var cluster = Cluster.of("prod", c -> c
-            .kubernetes("1.36.2")
+            .kubernetes("1.37.4")
             .masters("10.0.0.11", "10.0.0.12", "10.0.0.13")
             .workers("10.0.0.21", "10.0.0.22")
             .etcd(Etcd.stacked())

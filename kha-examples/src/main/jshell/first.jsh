@@ -1,6 +1,6 @@
 // The first program, pasted in JShell, on hosts in memory.
 var cluster = Cluster.of("prod", c -> c
-    .kubernetes("1.36.2")
+    .kubernetes("1.36.8")
     .masters("192.168.60.71", "192.168.60.72", "192.168.60.73")
     .workers(Hosts.range("192.168.60.81", 8))
     .etcd(Etcd.external())
@@ -11,7 +11,7 @@ var plan = kha.plan(cluster)
 IO.println(plan.summary())
 kha.apply(plan).orThrow()
 IO.println(kha.verify(cluster).orThrow())
-var newer = cluster.with(c -> c.kubernetes("1.37.0"))
+var newer = cluster.with(c -> c.kubernetes("1.37.4"))
 IO.println(kha.plan(newer))
 kha.close()
 /exit

@@ -54,7 +54,7 @@ public final class AptPrograms extends Setting implements Programs {
         });
     }
 
-    /** Sets the version of the packages, such as {@code 1.36.2-1.1}. */
+    /** Sets the version of the packages, such as {@code 1.37.4-1.1}. */
     public AptPrograms version(String version) {
         return with(this, v -> v.version = Optional.of(Given.word("version", version)));
     }

@@ -358,7 +358,7 @@ public final class Cluster implements JsonDocument {
             return this;
         }
 
-        /** Sets the Kubernetes version, such as {@code 1.36.2}. Required. */
+        /** Sets the Kubernetes version, such as {@code 1.37.4}. Required. */
         public Builder kubernetes(String version) {
             return set(v -> v.kubernetes = Objects.requireNonNull(version, "kubernetes"));
         }

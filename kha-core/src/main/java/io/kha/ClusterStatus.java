@@ -85,7 +85,7 @@ public record ClusterStatus(
         return unknown.isEmpty() && hosts.stream().allMatch(host -> host.reachable() || host.outForRepair());
     }
 
-    /** The version of the Kubernetes API, such as {@code v1.36.2}, from the first master whose apiserver answered. */
+    /** The version of the Kubernetes API, such as {@code v1.37.4}, from the first master whose apiserver answered. */
     @JsonProperty
     public Optional<String> apiVersion() {
         return hosts.stream().flatMap(h -> h.apiserverVersion().stream()).findFirst();

@@ -78,7 +78,7 @@ public final class Downloads extends Setting {
     /**
      * Sets the digest that a file must have, in place of the one that kha knows or the project's checksum file has.
      *
-     * @param file its address at the project's site, without {@code https://}: {@code dl.k8s.io/release/v1.36.2/bin/linux/amd64/kubelet}
+     * @param file its address at the project's site, without {@code https://}: {@code dl.k8s.io/release/v1.37.4/bin/linux/amd64/kubelet}
      * @param sha256 64 hexadecimal digits
      */
     public Downloads digest(String file, String sha256) {

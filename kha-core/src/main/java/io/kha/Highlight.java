@@ -19,7 +19,7 @@ import java.util.List;
  *     in plans that were saved before {@linkplain Plan#format() format} 5
  * @param components what the action is done to, such as {@code kube-apiserver}, {@code etcd} or the name of an add-on. For an edit, the
  *     component or add-on in whose section of the definition it is. Empty if the action is about whole hosts or the whole cluster
- * @param text the statement in one line for a person, such as {@code kubernetes 1.35.8 -> 1.36.4}
+ * @param text the statement in one line for a person, such as {@code kubernetes 1.36.8 -> 1.37.4}
  */
 public record Highlight(
         String kind,

@@ -16,10 +16,10 @@ import java.util.Optional;
  * @param node the name of the host's node; empty if the host is not a node, or if that is unknown: then {@code ready} is empty too
  * @param ready whether the host's node is Ready; false if the host is not a node
  * @param cordoned whether the host's node is cordoned, so that no new pods are scheduled there
- * @param kubelet the version of the kubelet, such as {@code v1.36.2}
+ * @param kubelet the version of the kubelet, such as {@code v1.37.4}
  * @param runtime the container runtime and its version, such as {@code containerd://2.1.9}
  * @param apiserver whether the apiserver on this host is ready. Empty for hosts that are not masters
- * @param apiserverVersion the version of that apiserver, such as {@code v1.36.2}
+ * @param apiserverVersion the version of that apiserver, such as {@code v1.37.4}
  * @param outForRepair whether the definition has the host out for repair. Then kha does not try to reach it
  * @param leaving whether this is one of {@link ClusterStatus#otherNodes()} that the definition has in {@link Cluster#leaving()}
  * @param holdsVersion whether the definition {@linkplain Cluster#holdsVersion holds} this worker at its version

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  *
  * <pre>{@code
  * var inventory = Inventory.read(Path.of("inventory/prod/hosts.yaml"));
- * var cluster = Cluster.of("prod", c -> inventory.addTo(c).kubernetes("1.36.2").network(..));
+ * var cluster = Cluster.of("prod", c -> inventory.addTo(c).kubernetes("1.37.4").network(..));
  * }</pre>
  */
 public final class Inventory {

@@ -41,7 +41,7 @@ public final class FirstProgram {
         // spotless:off
         // tag::fresh[]
         var cluster = Cluster.of("prod", c -> c
-                .kubernetes("1.36.2")
+                .kubernetes("1.37.4")
                 .masters("192.168.60.71", "192.168.60.72", "192.168.60.73")
                 .workers(Hosts.range("192.168.60.81", 1))
                 .etcd(Etcd.external())
@@ -55,7 +55,7 @@ public final class FirstProgram {
     public static Cluster cluster(Path key, Path etcd) {
         // spotless:off
         var cluster = Cluster.of("prod", c -> c
-                .kubernetes("1.36.2")
+                .kubernetes("1.37.4")
                 .programs(Programs.apt(a -> a.key(key)))
                 .masters("192.168.60.71", "192.168.60.72", "192.168.60.73")
                 .workers(Hosts.range("192.168.60.81", 1))

@@ -11,7 +11,7 @@ final class InGit {
     static void upgradeAndGrow(Path file) throws IOException {
         // spotless:off
         // tag::edit[]
-        var wanted = Definition.read(file).with(c -> c.kubernetes("1.36.8").addWorkers("10.0.0.24"));
+        var wanted = Definition.read(file).with(c -> c.kubernetes("1.37.4").addWorkers("10.0.0.24"));
         System.out.println(Definition.write(file, wanted)); // the diff
         // end::edit[]
         // spotless:on

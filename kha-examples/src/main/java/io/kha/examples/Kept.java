@@ -13,7 +13,7 @@ final class Kept {
     /** Definitions that each follow from the given one. */
     static List<Cluster> changes(Cluster cluster) {
         // spotless:off
-        var upgraded = cluster.with(c -> c.kubernetes("1.37.0").maintenance(m -> m.maxUnavailable("25%")));
+        var upgraded = cluster.with(c -> c.kubernetes("1.37.4").maintenance(m -> m.maxUnavailable("25%")));
         var shrunk = cluster.with(c -> c.retire("192.168.60.82"));
         var replaced = cluster.with(c -> c.replace("192.168.60.71", Host.of("192.168.60.74")));
         var updated = cluster.with(c -> c.maintenance(m -> m.hostUpdate("2026-12")));

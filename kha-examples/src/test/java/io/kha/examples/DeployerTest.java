@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class DeployerTest {
     private final Cluster cluster = Cluster.of(
             "test",
-            c -> c.kubernetes("1.36.2")
+            c -> c.kubernetes("1.37.4")
                     .masters("10.0.0.11", "10.0.0.12", "10.0.0.13")
                     .endpoint(Endpoint.vip("10.0.0.10"))
                     .network(Cni.flannel("10.244.0.0/16")));

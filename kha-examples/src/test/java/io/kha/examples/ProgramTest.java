@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class ProgramTest {
     // spotless:off
     // tag::fleet[]
-    private final Cluster cluster = Cluster.of("test", c -> c.kubernetes("1.36.2")
+    private final Cluster cluster = Cluster.of("test", c -> c.kubernetes("1.37.4")
             .masters("10.0.0.11", "10.0.0.12", "10.0.0.13")
             .etcd(Etcd.stacked())
             .endpoint(Endpoint.vip("10.0.0.10"))

@@ -90,7 +90,7 @@ class ServiceTest {
     @Test
     void aPlanIsCancelled_survivesARestart_andIsAppliedOnlyAsApproved() throws Exception {
         var plan = service.plan(definition);
-        var outdated = service.plan(definition.replace("1.36.2", "1.36.4"));
+        var outdated = service.plan(definition.replace("1.37.4", "1.37.3"));
         assertTrue(service.get(plan).required("diff").asString("").contains("kubeadm/init"));
 
         service.approve(plan);

@@ -57,7 +57,7 @@ final class Settings {
             .required(
                     "kubernetes",
                     "1.36.2",
-                    "The Kubernetes version as major.minor.patch, such as 1.36.2.",
+                    "The Kubernetes version as major.minor.patch, such as 1.37.4.",
                     TEXT,
                     Draft::kubernetes,
                     Cluster.Builder::kubernetes)

@@ -1,5 +1,7 @@
 package io.kha.internal.releases;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.kha.Version;
 import io.kha.fixtures.Manual;
 import io.kha.internal.render.Flannel;
@@ -13,11 +15,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks the manual's lists of default versions, and writes them with -Dkha.schema=write. */
+/** Checks the versions in examples, and the manual's lists of default versions, which -Dkha.schema=write writes. */
 class DefaultVersionsTest {
     private static final String PAGE = "guides/build/downloads.md";
     private static final Path PINNED = Path.of("src/main/resources/io/kha/internal/releases/pinned.sha256");
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
+    private static final Pattern EXAMPLE = Pattern.compile("kubernetes(?:: |\\(\")(1\\.\\d+\\.\\d+)");
+
+    /** Pages and examples. {@code Simulated} keeps its version, because tests compare it with the plans of earlier releases. */
+    private static final Pattern SHOWN = Pattern.compile("(?!.*\\b(target|test|Simulated)\\b).*\\.(md|yaml|java|jsh)");
 
     /** The first minor version of Kubernetes with downloads. */
     private static final int OLDEST = 24;
@@ -47,6 +53,34 @@ class DefaultVersionsTest {
                 "images",
                 "- flannel: " + Manual.code(List.of(Flannel.IMAGE, Flannel.PLUGIN_IMAGE))
                         + "\n- [NetworkPolicies](networks.md#networkpolicies): `" + KubeRouter.IMAGE + "`");
+    }
+
+    /** Examples of old layouts, from before {@link #OLDEST}, keep their versions. */
+    @Test
+    void examples_nameTheVersionOfInit_orTheOneThatTheTutorialUpgrades() throws IOException {
+        var init = named(Path.of("../kha-cli/src/main/resources/io/kha/cli/cluster.yaml"));
+        var tutorial = named(Path.of("../docs/tutorial.md"));
+        var allowed = List.of(init.getFirst(), tutorial.getFirst());
+        var others = new ArrayList<String>();
+        for (var root : List.of("../README.md", "../docs", "../kha-examples")) {
+            try (var files = Files.walk(Path.of(root))) {
+                for (var file : files.toList()) {
+                    if (SHOWN.matcher(file.toString()).matches()) {
+                        named(file).stream()
+                                .filter(it -> it.minor() >= OLDEST && !allowed.contains(it))
+                                .forEach(it -> others.add(file + ": " + it));
+                    }
+                }
+            }
+        }
+        assertEquals(List.of(), others, "examples should name one of " + allowed);
+    }
+
+    private static List<Version> named(Path file) throws IOException {
+        return EXAMPLE.matcher(Files.readString(file))
+                .results()
+                .map(it -> Version.parse(it.group(1)))
+                .toList();
     }
 
     private static String chosen(Artifact artifact) {

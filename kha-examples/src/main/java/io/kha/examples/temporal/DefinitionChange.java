@@ -74,6 +74,6 @@ final class DefinitionChange {
         } catch (YAMLException e) {
             throw ErrorCode.INVALID_CALL.exception("the text is not YAML: " + e.getMessage(), e);
         }
-        throw ErrorCode.INVALID_CALL.exception("the change has no keys: write for example \"kubernetes: 1.37.0\"");
+        throw ErrorCode.INVALID_CALL.exception("the change has no keys: write for example \"kubernetes: 1.37.4\"");
     }
 }

@@ -41,7 +41,7 @@ public final class Usage {
 
     public static UpgradeState upgrade(FleetClient fleet, List<String> names) {
         // tag::fleetUpgrade[]
-        var upgrade = new Upgrade(names, "kubernetes: 1.37.0", 20, 10, Duration.ofHours(6)); // 20 at once, 10 %
+        var upgrade = new Upgrade(names, "kubernetes: 1.37.4", 20, 10, Duration.ofHours(6)); // 20 at once, 10 %
         var result = WorkflowStub.fromTyped(fleet.upgrade("spring", upgrade)).getResult(UpgradeState.class);
         // end::fleetUpgrade[]
         return result;
