@@ -18,7 +18,7 @@ name: bench
 masters: [{name: master-1, address: $LAB_MASTERS}]
 network: {bridge: 10.244.0.0/16}
 etcd: {stacked: true}
-kubeadm: {ignorePreflight: [SystemVerification, Swap, Mem, NumCPU], kubelet: {failSwapOn: false}, kubeProxy: {conntrack: {maxPerCore: 0, min: 0}}}
+kubeadm: {ignorePreflight: [SystemVerification, Swap, Mem, NumCPU], kubelet: {failSwapOn: false, failCgroupV1: false}, kubeProxy: {conntrack: {maxPerCore: 0, min: 0}}}
 images: {mirror: {registry.k8s.io: "$LAB_REGISTRY", docker.io: "$LAB_REGISTRY"}}
 END
   site_downloads >>"$work/base.yaml"
