@@ -119,6 +119,26 @@ class OtherNetworksTest extends WithSeededHosts {
     }
 
     @Test
+    void aRecentCiliumGoesWithoutABootUnlessItEncrypts() {
+        running(_ -> {});
+        var worker = fleet.host("w1");
+        var maps = "/sys/fs/bpf/tc/globals/cilium_";
+        var gone = List.of(CILIUM_HOST, maps + "ipcache_v2", maps + "lxc", "/sys/fs/bpf/cilium/devices");
+        gone.forEach(path -> worker.write(path, ""));
+        for (var sign : List.of(maps + "encrypt_state", "/sys/class/net/cilium_wg0")) {
+            worker.write(sign, "");
+            assertTrue(kha.planReset(cluster).problems().toString().contains("parts of Cilium can stay"), sign);
+            worker.delete(sign);
+        }
+
+        var reset = kha.planReset(cluster);
+        assertFalse(reset.problems().toString().contains("Cilium"), reset.problems()::toString);
+        kha.apply(reset).orThrow();
+        gone.forEach(path -> assertFalse(worker.file(path).exists(), path));
+        passes(kha.plan(cluster));
+    }
+
+    @Test
     void aRunningNetworkIsNotReplaced() {
         running(_ -> {});
         var master = fleet.host("m1");

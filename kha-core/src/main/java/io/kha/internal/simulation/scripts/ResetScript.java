@@ -28,6 +28,8 @@ import java.util.stream.Stream;
  * bind mounts are not simulated. Called with the fleet's lock held.
  */
 final class ResetScript {
+    private static final String CILIUM = "/sys/fs/bpf/tc/globals/cilium_";
+
     private ResetScript() {}
 
     static CommandAnswer survey(SimulatedHost host, String data) {
@@ -47,6 +49,7 @@ final class ResetScript {
                     .forEach(point -> said.append("unmounted " + point + "\n"));
         }
         ResetFiles.LASTING.stream()
+                .filter(sign -> !sign.startsWith("Cilium=") || !ciliumGoes(host))
                 .map(sign -> sign.split("=", 2))
                 .filter(sign -> expanded(host, List.of(sign[1]))
                         .anyMatch(path -> host.file(path).exists()))
@@ -54,6 +57,13 @@ final class ResetScript {
                 .distinct()
                 .forEach(said::append);
         return Program.ok(said.toString());
+    }
+
+    /** {@code cilium_goes}, for a host that has tc, and neither XDP nor routing rules. */
+    private static boolean ciliumGoes(SimulatedHost host) {
+        return host.file(CILIUM + "ipcache_v2").exists()
+                && !host.file(CILIUM + "encrypt_state").exists()
+                && host.below("/sys/class/net").stream().noneMatch(l -> l.matches(".*/cilium_(wg|ipip|tunl|ip6tnl).*"));
     }
 
     static void run(SimulatedHost host, List<String> arguments) {
@@ -113,6 +123,9 @@ final class ResetScript {
             host.write(Names.REBOOT_NEEDED, host.text(Notes.IDENTITY));
         }
         expanded(host, ResetFiles.LINKS).toList().forEach(host::delete);
+        if (ciliumGoes(host)) {
+            expanded(host, List.of("/sys/fs/bpf/cilium", CILIUM + "*")).toList().forEach(host::delete);
+        }
         going.forEach(host::delete);
         host.delete("/var/lib/kubelet");
         HostParts.of(host).runs.forget();
