@@ -89,6 +89,21 @@ class VerifyPodRunTest {
                 probe("8102", fault, "10.9.0.3"));
     }
 
+    /** The peer answers one small message and then none of any size, so its MTU is not to blame. */
+    @Tag("slow")
+    @Test
+    void anOverloadedPeerIsSilent() throws IOException {
+        var peer = """
+                ip -n 1 link set lo up
+                ip -n 1 addr add 10.9.0.2 dev lo
+                ip netns exec 1 perl -MIO::Socket::INET -e '$s = IO::Socket::INET->new(LocalPort => 8080, Listen => 9);
+                  $c = $s->accept; $c->read($byte, 1); $c->send($byte); sleep' >/dev/null &
+                until ip netns exec 1 grep -q ':1F90 ' /proc/net/tcp; do sleep 0.05; done
+                """;
+        var found = probe("8105", peer, "10.9.0.3");
+        assertTrue(found.contains("peer 10.9.0.2 silent"), found::toString);
+    }
+
     /** As when the Service chooses the asking pod itself, to which kube-router sends nothing back by default. */
     @Tag("slow")
     @Test
