@@ -71,8 +71,6 @@ vm_make() {
 # vm_run NODE: until it is switched off, or succeeds when it restarts. What the guest has not written is lost with its process.
 # For a restart the kernel executes its argv[0], so that is a program that does nothing.
 vm_run() {
-    local options
-    read -ra options <"$(node_folder "$1")/kernel-options"
     # A raw socket on a veth pair, because with two CPUs the guest's driver crashes on a tap device.
     inside ip link add "$(cable "$1")" type veth peer name "vm-$1"
     inside ip link set "vm-$1" arp off addrgenmode none up
@@ -80,7 +78,7 @@ vm_run() {
     # shellcheck disable=SC2016 # for the inner shell
     inside bash -c 'exec -a true "$0" "$@"' "$(layer kernel)/linux" \
         seccomp=on ncpus=2 mem=4G "uml_dir=$(node_folder "$1")" con=null con0=null,fd:1 ssl=null systemd.mask=getty.target quiet init_on_alloc=0 \
-        "ubd0=$(disk_file "$1")" root=/dev/ubda1 ro "${options[@]}" \
+        "ubd0=$(disk_file "$1")" root=/dev/ubda1 ro "$(<"$(node_folder "$1")/kernel-options")" \
         "vec0:transport=raw,gro=1,ifname=vm-$1,mac=52:54:00:00:00:$(address "$1" 4 | awk -F. '{ printf "%02x", $4 }')" || return
     [[ $(grep -a 'reboot: ' "$(node_folder "$1")/console.log" | tail -n 1) = *Restarting* ]] # it ends with 0 in both cases
 }
