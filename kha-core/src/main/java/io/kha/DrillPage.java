@@ -78,13 +78,15 @@ final class DrillPage {
         var ends = new double[TimelinePage.NAME_LINES];
         for (var act : report.acts()) {
             var x = axis.x(act.began());
+            var room = TimelinePage.LETTER * act.part().length() + 8;
+            var left = Math.min(x, 1000 - room); // or the chart's right edge would cut off the name
             int line = 0;
-            while (line < ends.length - 1 && ends[line] > x) {
+            while (line < ends.length - 1 && ends[line] > left) {
                 line++;
             }
-            ends[line] = x + TimelinePage.LETTER * act.part().length() + 8;
+            ends[line] = left + room;
             bands.add(new Band(
-                    x, axis.width(act.began(), act.ended()), act.part(), 12 + line * 13, bands.size() % 2 == 0));
+                    x, axis.width(act.began(), act.ended()), act.part(), left, 12 + line * 13, bands.size() % 2 == 0));
         }
         return bands;
     }

@@ -24,6 +24,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages with time lines, in Chromium: every text is inside of its picture, and none covers another. */
 @Tag("slow")
@@ -50,8 +52,10 @@ class PagesTest {
     @TempDir
     private Path folder;
 
-    @Test
-    void ofADrill() throws Exception {
+    /** The drill ends long after its short parts, or with them. */
+    @ParameterizedTest
+    @ValueSource(ints = {300, 184})
+    void ofADrill(int seconds) throws Exception {
         var parts = List.of(
                 Drill.CONTROLLER_MANAGER,
                 Drill.SCHEDULER,
@@ -63,13 +67,13 @@ class PagesTest {
         var acts = new ArrayList<DrillAct>();
         for (var part : parts) {
             var at = acts.isEmpty() ? NOW : acts.getLast().ended();
-            var ended = at.plusSeconds(acts.size() < 3 ? 60 : 5); // a load balancer is back at once
+            var ended = at.plusSeconds(acts.size() < 3 ? 60 : 1); // a load balancer is back at once
             var failover = new Failover("a", at, Optional.of("b"), Optional.of(Duration.ofSeconds(3)));
             acts.add(new DrillAct(part, at, ended, List.of(failover), List.of(), List.of()));
         }
         var sent = new ArrayList<DrillReport.Request>();
         var terms = new ArrayList<DrillReport.Term>();
-        for (int second = 0; second < 300; second++) {
+        for (int second = 0; second < seconds; second++) {
             var at = NOW.plusSeconds(second);
             sent.add(new DrillReport.Request(at, Duration.ofMillis(second * 5L), second != 150));
             for (var component : second % 50 == 0 ? List.of(Leader.VIP, Leader.ETCD) : List.<String>of()) {
@@ -79,7 +83,7 @@ class PagesTest {
         var report = new DrillReport(
                 "prod",
                 NOW,
-                NOW.plusSeconds(300),
+                NOW.plusSeconds(seconds),
                 0,
                 0,
                 acts,

@@ -38,8 +38,8 @@ public record TimelinePage(
     private static final int BAR = ROW - 6;
     private static final int FEWEST_LETTERS = 10;
 
-    /** A stretch of time behind all rows, with its name above them. */
-    public record Band(double x, double width, String text, int y, boolean shaded) {}
+    /** A stretch of time behind all rows, with its name above them at {@code left} and {@code y}. */
+    public record Band(double x, double width, String text, double left, int y, boolean shaded) {}
 
     public record Row(String name, int y, int height, List<Bar> bars) {
         public static Row of(String name, int number, List<Bar> bars) {

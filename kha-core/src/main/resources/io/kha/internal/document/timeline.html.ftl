@@ -29,7 +29,7 @@ table { border-collapse: collapse; width: 100% } th { text-align: left; font-wei
 <#assign top = bands?has_content?then(0, floor - 6)>
 <svg class="time" viewBox="0 ${top} 1000 ${height - top}" role="img" aria-label="Time line">
 <#list bands as b><#if b.shaded><rect class="band" x="${b.x}" y="0" width="${b.width}" height="${height - 18}"/></#if></#list>
-<#list bands as b><text class="soft" x="${b.x + 3}" y="${b.y}">${b.text}</text>
+<#list bands as b><text class="soft" x="${b.left + 3}" y="${b.y}">${b.text}</text>
 </#list>
 <#list marks as m><line class="grid" x1="${m.x}" x2="${m.x}" y1="${floor}" y2="${height - 16}"/><text class="soft" x="${m.x}" y="${height - 3}" text-anchor="middle">${m.text}</text>
 </#list>
