@@ -39,6 +39,7 @@ public final class Cluster implements JsonDocument {
     final List<Diagnostic> replacing;
 
     private final @Nullable BuiltWith builtWith; // null for a definition alone
+    private int hash; // kept, because steps look their caches up by the definition
     final Function<BuiltWith, Cluster> asBuilt = built -> new Cluster(this, built, Cluster.this.replacing);
 
     Cluster(Draft draft, List<Diagnostic> warnings, Map<String, String> dnsNames, Wording wording, Sources sources) {
@@ -306,7 +307,10 @@ public final class Cluster implements JsonDocument {
 
     @Override
     public int hashCode() {
-        return draft.hashCode();
+        if (hash == 0) {
+            hash = draft.hashCode();
+        }
+        return hash;
     }
 
     @Override

@@ -203,7 +203,9 @@ public record History(List<Entry> entries) {
         return entries.stream()
                 .filter(entry -> entry.ended() && counts.test(entry))
                 .limit(1)
-                .flatMap(last -> Edits.between(last.form(), NormalForm.of(fleet.cluster(), fleet.inventory())).stream())
+                .map(last -> fleet.cached(
+                        last, () -> Edits.between(last.form(), NormalForm.of(fleet.cluster(), fleet.inventory()))))
+                .flatMap(List::stream)
                 .filter(edit -> !edit.subject()
                         .matches("(kubernetes|masters|workers|leaving|outForRepair|etcd\\.members)(\\..*)?"))
                 .toList();
