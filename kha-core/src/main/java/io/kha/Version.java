@@ -27,7 +27,7 @@ public final class Version implements Comparable<Version> {
     public static Version parse(String text) {
         return read(text)
                 .orElseThrow(() -> new IllegalArgumentException("not a Kubernetes version: " + Shown.quoted(text)
-                        + ": give all three parts, for example 1.36.2"));
+                        + ": give all three parts, for example 1.37.4"));
     }
 
     private static Optional<Version> read(String text) {

@@ -37,7 +37,7 @@ class VersionTest {
             strings = {"", "1", "1.36", "vv1.36.2", "1.36.02", "1.36.2 ", "1.36.2+x", "1.36.99999999999", "latest"})
     void parse_anythingElse_isRefused(String text) {
         var e = assertThrows(IllegalArgumentException.class, () -> Version.parse(text));
-        assertTrue(e.getMessage().contains("for example 1.36.2"), e.getMessage());
+        assertTrue(e.getMessage().contains("for example 1.37.4"), e.getMessage());
     }
 
     @Test

@@ -101,7 +101,7 @@ final class YamlReader {
                     new Position(1, 1),
                     "",
                     "the definition is empty",
-                    "begin with name: prod, kubernetes: 1.36.2 and masters: [...]");
+                    "begin with name: prod, kubernetes: 1.37.4 and masters: [...]");
             return Optional.empty();
         }
         var root = value(first.get(), "", position(first.get()), 0);

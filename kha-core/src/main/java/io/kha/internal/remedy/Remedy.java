@@ -214,7 +214,7 @@ public enum Remedy {
     SET_PRESENT(".programs(Programs.present())", "programs: present"),
     SET_VIP(".endpoint(Endpoint.vip(\"10.0.0.10\"))", "endpoint: {vip: 10.0.0.10}"),
     USER_AND_PASSWORD(".user(..) and .password(..)", "user and password"),
-    VERSION(".kubernetes(\"1.36.2\")", "kubernetes: 1.36.2"),
+    VERSION(".kubernetes(\"1.37.4\")", "kubernetes: 1.37.4"),
     VIP_PREFIX("Endpoint.vip(\"%s/%s\")", "vip: %s/%s");
 
     private final String java;
