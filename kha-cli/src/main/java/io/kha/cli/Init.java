@@ -108,22 +108,25 @@ final class Init extends Subcommand {
         return Main.DONE;
     }
 
-    /** The starter with the first {@link #CIDRS} that the definition's checks accept for these hosts, or else as it is. */
+    /** The starter with the first {@link #CIDRS} that fit these hosts. If none do, it stays as it is, and the conversion says why. */
     private static Cluster withCidrsFor(List<Host> hosts, Cluster starter) {
-        for (var cidrs : CIDRS) {
-            try {
-                var fitted = starter.with(c -> c.masters(hosts.stream().limit(1).toList())
-                        .workers(hosts.stream().skip(1).toList())
-                        .network(starter.network().podSubnet(cidrs.pods()))
-                        .serviceSubnet(cidrs.services()));
-                if (fitted.warnings().stream().noneMatch(it -> it.where().equals("serviceSubnet"))) {
-                    return fitted;
-                }
-            } catch (InvalidClusterException _) {
-                // If none fits, the conversion reports why.
-            }
+        return CIDRS.stream()
+                .map(cidrs -> starter.with(c ->
+                        c.network(starter.network().podSubnet(cidrs.pods())).serviceSubnet(cidrs.services())))
+                .filter(cluster -> problemsWith(hosts, cluster).stream()
+                        .noneMatch(problem -> problem.where().matches("network.*|serviceSubnet")))
+                .findFirst()
+                .orElse(starter);
+    }
+
+    private static List<Diagnostic> problemsWith(List<Host> hosts, Cluster cluster) {
+        try {
+            return cluster.with(c -> c.masters(hosts.stream().limit(1).toList())
+                            .workers(hosts.stream().skip(1).toList()))
+                    .warnings();
+        } catch (InvalidClusterException e) {
+            return e.problems();
         }
-        return starter;
     }
 
     private List<Diagnostic> outdatedDefaults() {

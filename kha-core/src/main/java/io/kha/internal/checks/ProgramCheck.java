@@ -150,7 +150,7 @@ final class ProgramCheck implements Check {
                         "programs.version",
                         Shown.quoted(version) + " is not a package version",
                         "write it as the package manager lists it, such as "
-                                + draft.version().map(Object::toString).orElse("1.36.2") + "-1.1");
+                                + draft.version().map(Object::toString).orElse("1.37.4") + "-1.1");
             } else if (draft.version()
                     .filter(v -> !version.matches(Pattern.quote(v.toString()) + "([^0-9].*)?"))
                     .isPresent()) {

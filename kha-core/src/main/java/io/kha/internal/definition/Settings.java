@@ -56,7 +56,7 @@ final class Settings {
             .required("name", "prod", "The name of the cluster.", TEXT, Draft::name, (_, name) -> Cluster.builder(name))
             .required(
                     "kubernetes",
-                    "1.36.2",
+                    "1.37.4",
                     "The Kubernetes version as major.minor.patch, such as 1.37.4.",
                     TEXT,
                     Draft::kubernetes,

@@ -204,7 +204,8 @@ public record History(List<Entry> entries) {
                 .filter(entry -> entry.ended() && counts.test(entry))
                 .limit(1)
                 .map(last -> fleet.cached(
-                        last, () -> Edits.between(last.form(), NormalForm.of(fleet.cluster(), fleet.inventory()))))
+                        List.of(Edits.class, last),
+                        () -> Edits.between(last.form(), NormalForm.of(fleet.cluster(), fleet.inventory()))))
                 .flatMap(List::stream)
                 .filter(edit -> !edit.subject()
                         .matches("(kubernetes|masters|workers|leaving|outForRepair|etcd\\.members)(\\..*)?"))
