@@ -59,7 +59,7 @@ class DefinitionTest {
                 """);
         var thrown = assertThrows(InvalidClusterException.class, () -> Definition.read(file));
         assertEquals(file + " is not valid:\n" + """
-                  - line 3, column 1, kubernetes: "1.36" is not a version: give all three parts, for example 1.37.4
+                  - line 3, column 1, kubernetes: "1.36" is not a version: give all three parts, for example 1.36.8
                   - line 7, column 5, masters[2]: "192.168.60.733" is not an address: use the host's IPv4 or IPv6 address, or its DNS name
                   - line 8, column 1: unknown key "wokers": write workers
                   - line 11, column 1: unknown key "port": move port under endpoint

@@ -393,7 +393,7 @@ class InvalidClusterTest {
                 InvalidClusterException.class, () -> Cluster.of("prod", c -> c.masters("10.0.0.1", "10.0.0.2")));
         assertEquals("""
                 cluster "prod" is not valid:
-                  - kubernetes: no version is set: set a version, for example .kubernetes("1.36.2")
+                  - kubernetes: no version is set: set a version, for example .kubernetes("1.37.4")
                   - masters: etcd with two members loses its quorum whenever one restarts: add or remove a member, \
                 or run etcd on other hosts: .etcd(Etcd.external(a, b, c))
                   - endpoint: several masters need a common address for the Kubernetes API: set an endpoint, for example \

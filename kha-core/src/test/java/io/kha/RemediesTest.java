@@ -49,7 +49,7 @@ class RemediesTest {
             etcd: stacked                                 => write etcd: {stacked: true}
             etcd: unit                                    => write etcd: {mode: unit}
             etcd: {extraArgs: [--snapshot-count=9]}       => write each entry as snapshot-count: "9" on a line of its own, without a - in front
-            kubernetes: 1.30                              => give all three parts, for example 1.30.2
+            kubernetes: 1.30                              => give all three parts, for example 1.30.14
             runtime: cri-o                                => write containerd or docker
             network: calico                               => write network: {calico: ..., podSubnet: ...}
             network: canal                                => write network: {manifest: canal.yaml, podSubnet: ...}

@@ -2,6 +2,7 @@ package io.kha.internal.checks;
 
 import io.kha.Version;
 import io.kha.internal.model.Draft;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
  * one.
  */
 final class VersionCheck implements Check {
-    private static final Pattern MINOR = Pattern.compile("[vV]?(1\\.[0-9]{1,2})\\b");
+    private static final Pattern MINOR = Pattern.compile("[vV]?1\\.([0-9]{1,2})\\b");
 
     @Override
     public void check(Draft draft, Findings findings) {
@@ -30,11 +31,13 @@ final class VersionCheck implements Check {
         var version = draft.version();
         if (version.isEmpty()) {
             var minor = MINOR.matcher(draft.kubernetes().strip());
+            var form = minor.lookingAt()
+                    ? "for example " + Artifacts.newest(Integer.parseInt(minor.group(1)))
+                    : "as 1.MINOR.PATCH";
             findings.error(
                     "kubernetes",
                     Shown.quoted(draft.kubernetes()) + " is not a version",
-                    "give all three parts, "
-                            + (minor.lookingAt() ? "for example " + minor.group(1) + ".2" : "as 1.MINOR.PATCH"));
+                    "give all three parts, " + form);
             return;
         }
         Version v = version.get();
