@@ -72,7 +72,7 @@ class HistoryTest extends WithSeededHosts {
         assertFalse(kha.plan(cluster).problems().toString().contains("newer than this kha"));
         var json = """
                 {"number": 2, "began": "2026-01-01T00:00:00Z", "author": "ada", "kha": "99.0.0", "commit": "5d1c09ae",
-                 "committed": "2025-12-24T10:00:00Z", "operation": "apply", "ended": false, "definition": "{}", "contents": {}, "needs": {}}""";
+                 "committed": "2099-12-24T10:00:00Z", "operation": "apply", "ended": false, "definition": "{}", "contents": {}, "needs": {}}""";
         var newer = new History(List.of(new ObjectMapper().readValue(json, History.Entry.class)));
         var file = newer.packed().reveal();
         fleet.host("m1").write(HistoryWrites.FILE, "0600", "root:root", file);
@@ -80,7 +80,7 @@ class HistoryTest extends WithSeededHosts {
         assertEquals("99.0.0", kha.history(m1).getFirst().khaVersion());
         for (var plan : List.of(kha.plan(cluster), kha.planReset(cluster))) {
             assertEquals(List.of(), plan.errors());
-            assertTrue(plan.summary().contains("kha 99.0.0 (5d1c09ae, 2025-12-24), which is newer"), plan::summary);
+            assertTrue(plan.summary().contains("kha 99.0.0 (5d1c09ae, 2099-12-24), which is newer"), plan::summary);
         }
     }
 
