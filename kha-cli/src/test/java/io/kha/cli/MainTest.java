@@ -740,7 +740,7 @@ class MainTest {
         Files.writeString(
                 folder.resolve("hosts.ini"),
                 "[kube_control_plane]\n10.244.0.1\n[kube_node]\n10.240.0.1\n172.20.0.1\n100.96.0.1\n");
-        kha(1, "init --inventory ./hosts.ini").says("network", "10.244.0.0/16 contains the address of");
+        kha(1, "init --inventory ./hosts.ini").says("--> network", "10.244.0.0/16 contains the address of");
     }
 
     @Test
