@@ -248,7 +248,7 @@ class WorkflowsTest {
                 .getFirst()
                 .installed("kubelet")
                 .version()
-                .startsWith("1.37.0"));
+                .startsWith("1.37.4"));
     }
 
     @Test
