@@ -77,7 +77,7 @@ class RoundTripsTest {
         }
         assertEquals("""
                 plan of bare hosts: m1 1, m2 1, m3 1, w1 1
-                its apply: API 60, m1 10, m2 11, m3 10, w1 4
+                its apply: API 76, m1 10, m2 11, m3 10, w1 4
                 plan with nothing to do: API 28, m1 1, m2 1, m3 1, w1 1
                 the same and its apply: API 28, m1 1, m2 1, m3 1, w1 1
                 the first plan applied again: API 21, m1 2, m2 2, m3 2, w1 2

@@ -309,8 +309,8 @@ final class Runner {
     }
 
     private void outdateApi(Host host, StepBatch batch) {
-        if (batch.changesApi() || batch.createsKubeconfig() && survey.isOnlyMasterWithKubeconfig(host)) {
-            facts.forget(Fleet.API); // read before the change, or while the first control plane was being made
+        if (batch.outdatesApi() || batch.createsKubeconfig() && survey.isOnlyMasterWithKubeconfig(host)) {
+            facts.forget(Fleet.API); // read before the batch, or while the first control plane was being made
         }
     }
 

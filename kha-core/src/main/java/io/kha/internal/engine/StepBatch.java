@@ -95,11 +95,12 @@ final class StepBatch {
         return ops.stream().anyMatch(op -> op instanceof Op.Exec e && e.makes().containsKey(Survey.ADMIN));
     }
 
-    /** Whether a program of the batch changes objects of the API. */
-    boolean changesApi() {
+    /** Whether a program of the batch changes objects of the API, or the batch waits until they have changed. */
+    boolean outdatesApi() {
         return ops.stream()
-                .anyMatch(op ->
-                        op instanceof Op.Exec e && e.makes().keySet().stream().anyMatch(Read.Api.class::isInstance));
+                .anyMatch(op -> op instanceof Op.AwaitCondition
+                        || op instanceof Op.Exec e
+                                && e.makes().keySet().stream().anyMatch(Read.Api.class::isInstance));
     }
 
     /** Tells the reporter what each step waited for: the first one for the step that ended last, the others for the one before. */

@@ -50,8 +50,6 @@ class ApiCrashTest {
             "apply ClusterRoleBinding kha-network-policies",
             "apply DaemonSet kube-system/kha-network-policies",
             "wait until 4 nodes are Ready",
-            "wait until flannel is Ready on every node",
-            "wait until the NetworkPolicy controller is Ready on every node",
             "restart the DNS pods if all are on one node",
             "wait until the restarted DNS is Ready",
             "wait until all DNS pods are Ready");
