@@ -147,8 +147,11 @@ public final class Main {
                 .setExecutionExceptionHandler((e, _, _) -> failed(e, terminal, output));
     }
 
-    /** Only the command that is called, if one is: picocli takes a tenth of a second to read the options of all. */
+    /** Only the commands that the arguments can reach: picocli takes a tenth of a second to read the options of all. */
     private static List<Subcommand> needed(List<Subcommand> all, String... args) {
+        if (List.of(args).equals(List.of("--version"))) {
+            return List.of();
+        }
         for (var command : all) {
             var name = command.getClass().getAnnotation(Command.class).name();
             if (args.length > 0 && args[0].equals(name)) {
