@@ -119,8 +119,8 @@ class NamedNetworkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cilium, 1.20.99, 1.21.0, 1.20", "calico, 3.33.99, 3.34.0, 3.33"})
-    void aNewerMinorVersionGetsAWarning(String network, String known, String newer, String newest) throws IOException {
+    @CsvSource({"cilium, 1.20.99, 1.21.0, 1.20", "cilium, 1.20.0, 2.0.0, 1.20", "calico, 3.33.99, 3.34.0, 3.33"})
+    void aNewerVersionGetsAWarning(String network, String known, String newer, String newest) throws IOException {
         assertFalse(read(network + ": " + known, VIP).warnings().toString().contains("is newer"));
         var warnings = read(network + ": " + newer, VIP).warnings().toString();
         assertTrue(warnings.contains(network + " " + newer + " is newer than " + newest + ","), warnings);
@@ -155,7 +155,6 @@ class NamedNetworkTest {
             cilium: 1.19.6, values: {ipam: {operator: {clusterPoolIPv4MaskSize: 25}}} | | the definition's nodePrefix needs 24
             cilium: 1.19.6, secretValue: {k8sServiceHost: {env: PATH}} | serviceProxy: none | a secret value would replace k8sServiceHost
             cilium: 1.20                                           | | "1.20" is not a release of cilium
-            cilium: 3.32.1                                         | | "3.32.1" is not a release of cilium
             cilium: 1.19.6, values: {ipam.mode: kubernetes}        | | Helm reads "ipam.mode" as one key
             canal: 3.32.1                                          | | {manifest: canal.yaml, podSubnet: ...}
             calico: 3.32.1, values: {installation: {calicoNetwork: {ipPools: [{encapsulation: VXLAN}]}}} | | Calico's key for it is cidr
@@ -174,15 +173,15 @@ class NamedNetworkTest {
     }
 
     @Test
-    void aChartOfTheUsersOwnGetsWarnings() throws IOException {
-        var warnings = read(
-                        "chart: {name: net, repository: 'https://docs.tigera.io/calico/charts', chart: tigera-operator, version: v3.32.1}",
-                        VIP + ALONE)
-                .warnings()
-                .toString();
+    void aChartOfTheUsersOwnGetsWarnings_unlessItsVersionIsUnknown() throws IOException {
+        var chart =
+                "chart: {name: net, repository: 'https://docs.tigera.io/calico/charts', chart: tigera-operator, version: %s}";
+        var warnings = read(chart.formatted("v3.32.1"), VIP + ALONE).warnings().toString();
+        var ofNewer = read(chart.formatted("v3.34.0"), VIP + ALONE).warnings().toString();
         for (var words :
                 List.of("linuxDataplane is not set", "kubernetesServiceEndpoint.host is not set", "lacks the CRDs")) {
             assertTrue(warnings.contains(words), warnings);
+            assertFalse(ofNewer.contains(words), ofNewer);
         }
     }
 }

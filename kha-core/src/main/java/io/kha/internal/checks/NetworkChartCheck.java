@@ -40,6 +40,7 @@ final class NetworkChartCheck implements Check {
             NetworkChart.of(chart)
                     .filter(_ -> ReadErrors.of(chart).isEmpty())
                     .map(project -> new Checked(project, chart, network, endpoint.get(), draft, findings))
+                    .filter(checked -> checked.isNamed() || !checked.isNewerThanKnown())
                     .ifPresent(Checked::check);
         }
     }
@@ -48,6 +49,13 @@ final class NetworkChartCheck implements Check {
             NetworkChart project, Chart chart, Cni network, Endpoint endpoint, Draft draft, Findings findings) {
         boolean isNamed() {
             return NetworkChart.named(network.name()).isPresent();
+        }
+
+        /** The values of such a chart may have other names and meanings, so the user's own gets no advice. */
+        boolean isNewerThanKnown() {
+            return NetworkChart.version(chart)
+                    .filter(it -> it.compareTo(project.oldest()) > 0 && !project.knows(it))
+                    .isPresent();
         }
 
         String where() {

@@ -216,9 +216,7 @@ final class NetworkCheck implements Check {
 
     private static void version(NetworkChart project, Chart chart, Findings findings) {
         var where = "network." + project;
-        var version = NetworkChart.version(chart)
-                .filter(it -> chart.version().matches("v?[0-9.]+")
-                        && it.major() == project.oldest().major());
+        var version = NetworkChart.version(chart).filter(_ -> chart.version().matches("v?[0-9.]+"));
         if (version.isEmpty()) {
             findings.error(
                     where,
