@@ -175,6 +175,23 @@ class PortraitsTest {
     }
 
     @Test
+    void oneOfThreeBareMastersThatRefusesTheLogin_isTheOnlyError_andNoCaIsMade() {
+        fresh(TUTORIAL.with(c -> c.ssh(s -> s.user("root"))), "debian-13-cloud");
+        var others = fleet.hosts().stream().filter(it -> !it.equals(master)).toList();
+        others.forEach(it -> it.delete("/root/.ssh/authorized_keys"));
+        var plan = kha.plan(cluster);
+        var errors = plan.errors();
+        assertEquals(
+                List.of(master.name()), errors.stream().map(Diagnostic::where).toList(), errors::toString);
+        assertThrows(KhaException.class, () -> kha.apply(plan).orThrow());
+
+        var without = kha.plan(cluster, Absent.hosts(master.name()));
+        says(without.errors(), "/etc/kubernetes/pki/ca.crt", "first fix the SSH login");
+        assertThrows(KhaException.class, () -> kha.apply(without).orThrow());
+        others.forEach(it -> assertFalse(it.file("/etc/kubernetes/pki/ca.key").exists()));
+    }
+
+    @Test
     void aClusterWhoseSwapWasOnlyTakenOutOfFstab_isMendedWithoutARestart() {
         fresh(SMALL, "debian-13-installer");
         apply();

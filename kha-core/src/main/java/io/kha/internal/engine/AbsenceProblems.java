@@ -108,11 +108,16 @@ final class AbsenceProblems {
                 : all;
     }
 
-    /** If every master has an error about its login, the steps that miss a master would only repeat it. */
+    /** If each master refuses the login or has no control plane, the steps that miss a master only repeat its error. */
     private List<Diagnostic> withoutRepeats(List<Diagnostic> problems) {
         var told =
                 problems.stream().filter(errors::containsKey).map(errors::get).toList();
-        boolean lockedOut = cluster.masters().stream().allMatch(it -> facts.refusesLogin(it) && told.contains(it));
+        var silent = cluster.masters().stream()
+                .filter(it -> facts.silence(it) != null)
+                .toList();
+        boolean lockedOut = !silent.isEmpty()
+                && silent.stream().allMatch(it -> facts.refusesLogin(it) && told.contains(it))
+                && Survey.mastersWithKubeconfig(cluster, facts).isEmpty();
         return problems.stream()
                 .filter(it -> !lockedOut
                         || !it.isError()
