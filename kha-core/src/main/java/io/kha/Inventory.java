@@ -112,7 +112,13 @@ public final class Inventory {
         var refused = new RefusedValues(roles, some -> build.apply(some, _ -> {}));
         var taken = refused.leftOut();
         var kubespray = new Kubespray(roles);
-        var cluster = kubespray.into(defaults.network(), variables -> build.apply(taken, variables));
+        Cluster cluster;
+        try {
+            cluster = kubespray.into(defaults.network(), variables -> build.apply(taken, variables));
+        } catch (InvalidClusterException e) {
+            throw new InvalidClusterException(
+                    e.problems().stream().map(taken::located).toList(), "the inventory");
+        }
         var all = Lists.concat(
                 warnings,
                 refused.warnings(),

@@ -743,6 +743,23 @@ class MainTest {
         kha(1, "init --inventory ./hosts.ini").says("--> network", "10.244.0.0/16 contains the address of");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Web_2 ip=10.0.0.2 | hosts.ini, host "Web_2" | 10.0.0.2 is also the address of "W1"
+            a_1 ip=10.0.0.3~a_2 ip=10.0.0.3 | hosts.ini, host "a_2" | is listed twice
+            web- ip=10.0.0.3 | hosts.ini, host "web-" | cannot be the name of a node
+            [masters]~m2 ip=10.0.0.300 | hosts.ini, host "m2" | is not an address
+            [etcd]~e1 ip=10.0.0.1 | hosts.ini, host "e1" | is also the address of "m1"
+            [etcd]~e1~e2 | etcd.members for the hosts of | add or remove a member
+            w_2 ip=10.244.0.1~10.240.0.1~172.20.0.1~100.96.0.1 | address of "w_2", 10.244.0.1 | kube_pods_subnet
+            """)
+    void anInventorysErrorNamesItsFileAndHost(String lines, String where, String what) throws IOException {
+        var text = "[masters]~m1 ip=10.0.0.1~[workers]~W1 ip=10.0.0.2~" + lines;
+        Files.writeString(folder.resolve("hosts.ini"), text.replace('~', '\n'));
+        kha(1, "init --inventory ./hosts.ini").says("hosts.ini", where, what, "the inventory is not valid");
+        assertFalse(Files.exists(folder.resolve("cluster.yaml")));
+    }
+
     @Test
     void remediesNameOptionsInWrappedLinesToo() throws IOException {
         window = new Window(40);

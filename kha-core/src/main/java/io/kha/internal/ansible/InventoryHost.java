@@ -16,11 +16,13 @@ import org.yaml.snakeyaml.nodes.Node;
 /**
  * What kha takes of a host's variables.
  *
+ * @param written its name in the inventory, which need not be the node's
  * @param loginAddress where Ansible connects, if that is not the node's address
  * @param kubespray its variables that are about the whole cluster
  * @param unreadable the variables that kha takes, but whose values it cannot read
  */
 public record InventoryHost(
+        String written,
         Host host,
         Optional<String> loginAddress,
         Optional<String> user,
@@ -62,6 +64,7 @@ public record InventoryHost(
                 ? Host.of(lower, address)
                 : Host.of(address);
         return new InventoryHost(
+                written,
                 host.port(values.text(PORT, "ansible_ssh_port", "ansible_port")
                         .map(Integer::valueOf)
                         .orElse(22)),
@@ -93,6 +96,7 @@ public record InventoryHost(
         var fewer = new TreeMap<>(labels);
         fewer.entrySet().removeIf(it -> !kept.test(new Value("node_labels", it.toString())));
         return new InventoryHost(
+                written,
                 host,
                 loginAddress.filter(it -> kept.test(new Value("ansible_host", it))),
                 user.filter(it -> kept.test(new Value("ansible_user", it))),

@@ -152,6 +152,24 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
                 : List.of();
     }
 
+    /** Names the inventory and its hosts in a definition's error, because the user never wrote {@code workers[1]}. */
+    public Diagnostic located(Diagnostic error) {
+        var where = error.where() + " for the hosts of " + content.where();
+        var what = error.what();
+        var lists = Map.of("masters", masters(), "workers", workers(), "etcd.members", etcd());
+        for (var list : lists.entrySet()) {
+            int i = 0;
+            for (var each : list.getValue()) {
+                var key = list.getKey() + "[" + i++ + "]";
+                var name = Shown.quoted(each.written());
+                where = key.equals(error.where()) ? content.where() + ", host " + name : where;
+                what = what.replace(key, name).replace(" of " + each.host().name() + ",", " of " + name + ",");
+            }
+        }
+        var hint = error.where().equals("network") ? "; the inventory sets it with " + Kubespray.PODS : "";
+        return Diagnostic.error(where, what, error.remedy() + hint).withCode(error.code());
+    }
+
     /** Nodes of one role with the same labels and taints, and the same group within that role, are one pool. */
     public List<Pool> pools() {
         var pools = new ArrayList<Pool>();

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Puts the version, networks, kube-proxy mode and DNS servers of kubespray's variables into a definition, as far as that stays valid. For one use. */
 public final class Kubespray {
     private static final String PLUGIN = "kube_network_plugin";
-    private static final String PODS = "kube_pods_subnet";
+    static final String PODS = "kube_pods_subnet";
     private static final String SERVICES = "kube_service_addresses";
     private static final String VERSION = "kube_version";
     private static final String PROXY_MODE = "kube_proxy_mode";
