@@ -14,13 +14,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the versions in examples, and the manual's lists of default versions, which -Dkha.schema=write writes. */
+/** Checks the versions in examples and hints, and the manual's lists of default versions, which -Dkha.schema=write writes. */
 class DefaultVersionsTest {
     private static final String PAGE = "guides/build/downloads.md";
     private static final Path PINNED = Path.of("src/main/resources/io/kha/internal/releases/pinned.sha256");
+    private static final Path INIT = Path.of("../kha-cli/src/main/resources/io/kha/cli/cluster.yaml");
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
     private static final Pattern EXAMPLE = Pattern.compile("kubernetes(?:: |\\(\")(1\\.\\d+\\.\\d+)");
+    private static final Pattern HINT = Pattern.compile("(?<![\\d.])1\\.\\d\\d\\.\\d+");
 
     /** Pages and examples. {@code Simulated} keeps its version, because tests compare it with the plans of earlier releases. */
     private static final Pattern SHOWN = Pattern.compile("(?!.*\\b(target|test|Simulated)\\b).*\\.(md|yaml|java|jsh)");
@@ -58,7 +62,7 @@ class DefaultVersionsTest {
     /** Examples of old layouts, from before {@link #OLDEST}, keep their versions. */
     @Test
     void examples_nameTheVersionOfInit_orTheOneThatTheTutorialUpgrades() throws IOException {
-        var init = named(Path.of("../kha-cli/src/main/resources/io/kha/cli/cluster.yaml"));
+        var init = named(INIT);
         var tutorial = named(Path.of("../docs/tutorial.md"));
         var allowed = List.of(init.getFirst(), tutorial.getFirst());
         var others = new ArrayList<String>();
@@ -74,6 +78,23 @@ class DefaultVersionsTest {
             }
         }
         assertEquals(List.of(), others, "examples should name one of " + allowed);
+    }
+
+    /** Error hints and descriptions of keys. Javadoc may name other versions. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "java/io/kha/Version.java",
+                "java/io/kha/internal/checks/ProgramCheck.java",
+                "java/io/kha/internal/definition/Settings.java",
+                "java/io/kha/internal/definition/YamlReader.java",
+                "java/io/kha/internal/remedy/Remedy.java",
+                "resources/io/kha/internal/definition/foreign-keys.txt"
+            })
+    void hints_nameTheVersionOfInit(String file) throws IOException {
+        var code = Files.readString(Path.of("src/main", file)).replaceAll("(?s)/\\*\\*.*?\\*/", "");
+        var versions = HINT.matcher(code).results().map(it -> Version.parse(it.group()));
+        assertEquals(named(INIT), versions.distinct().toList(), file);
     }
 
     private static List<Version> named(Path file) throws IOException {
