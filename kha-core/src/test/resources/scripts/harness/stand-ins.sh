@@ -39,7 +39,8 @@ finish() {
   ! running "$1" || { builtin kill -KILL "$pid" && _gone "$pid"; }
 }
 
-_pause() { read -rt "$1" <>/dev/idle || true; }
+# In a subshell: if the time is over before bash 5.2 begins to read, it blocks random signals, and without SIGCHLD it reaps no process.
+_pause() { (read -rt "$1" <>/dev/idle) || true; }
 _gone() { while [ -d "/proc/$1" ]; do _pause 0.001; done; }
 _unexpected() { echo "$*" >>"$RUN.unexpected"; }
 
