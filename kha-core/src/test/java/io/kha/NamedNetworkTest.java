@@ -155,6 +155,7 @@ class NamedNetworkTest {
             cilium: 1.19.6, values: {ipam: {operator: {clusterPoolIPv4MaskSize: 25}}} | | the definition's nodePrefix needs 24
             cilium: 1.19.6, secretValue: {k8sServiceHost: {env: PATH}} | serviceProxy: none | a secret value would replace k8sServiceHost
             cilium: 1.20                                           | | "1.20" is not a release of cilium
+            calico: 10.1.0.0/16                                    | | write {calico: 3.32.1, podSubnet: 10.1.0.0/16}
             cilium: 1.19.6, values: {ipam.mode: kubernetes}        | | Helm reads "ipam.mode" as one key
             canal: 3.32.1                                          | | {manifest: canal.yaml, podSubnet: ...}
             calico: 3.32.1, values: {installation: {calicoNetwork: {ipPools: [{encapsulation: VXLAN}]}}} | | Calico's key for it is cidr

@@ -88,6 +88,14 @@ class CloudAndServiceProxyTest extends WithSnapshots {
         return cluster.with(c -> c.workers(hosts.subList(4, 6)).cloudProvider(cloud));
     }
 
+    @Test
+    void aFirstPlanSaysThatThereIsNoKubeProxy() {
+        start(SimulatedFleet.of(hosts));
+        assertFalse(kha.plan(cluster).highlights().toString().contains("without kube-proxy"));
+        defineBoth();
+        says("without kube-proxy", kha.plan(cluster).highlights().toString());
+    }
+
     @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "binaries"})

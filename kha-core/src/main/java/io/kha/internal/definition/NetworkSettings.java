@@ -7,6 +7,7 @@ import io.kha.Addon;
 import io.kha.Cni;
 import io.kha.DualStack;
 import io.kha.internal.model.NetworkChart;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.render.KubeRouter;
 import io.kha.internal.util.Ip;
@@ -206,7 +207,12 @@ final class NetworkSettings {
                         project.example(),
                         "Installs this CNI plugin. The value is its exact version, " + project.oldest()
                                 + " or later. kha uses the official Helm chart, and derives the chart's values from the definition.",
-                        TEXT,
+                        new AdvisingCodec<>(
+                                TEXT,
+                                project + " takes its version, not the pod network",
+                                value -> Ip.network(Meant.text(value))
+                                        .map(pods -> Remedies.of("write {%s: %s, podSubnet: %s}"
+                                                .formatted(project, project.example(), pods)))),
                         version,
                         (_, given) -> make.apply("", given));
         return withPodSubnet(section)

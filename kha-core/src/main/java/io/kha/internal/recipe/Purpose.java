@@ -95,7 +95,8 @@ final class Purpose {
                 "API endpoint " + cluster.endpoint().hostPort()
                         + (cluster.endpoint() instanceof NodeProxy ? " (node proxy)" : "") + ", pod network "
                         + (cluster.network().podSubnet() + " (").stripLeading()
-                        + network(cluster.network()) + ")"));
+                        + network(cluster.network()) + ")"
+                        + (cluster.serviceProxy().isKubeProxy() ? "" : ", without kube-proxy")));
         var addons = cluster.addons().all().stream().map(Addon::name).toList();
         if (!addons.isEmpty()) {
             lines.add("add-ons: " + Lists.few(addons));
