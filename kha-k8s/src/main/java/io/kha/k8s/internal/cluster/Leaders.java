@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Kubeadm.Component;
 import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.Fleet;
 import io.kha.k8s.internal.json.Pods;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -22,17 +24,32 @@ import java.util.stream.Stream;
  * node's. What time it is, is read from the cluster, see {@link Heartbeats}.
  */
 final class Leaders extends ApiCheck {
-    static final List<String> ELECTED = List.of("kube-controller-manager", "kube-scheduler");
     static final Read.Sysctl HOST_NAME = new Read.Sysctl("kernel.hostname");
 
     Leaders() {
         super("control-plane/leaders");
     }
 
+    /** The components that must have a leader. On a single master, the definition may turn their election off. */
+    static List<String> elected(Cluster cluster) {
+        return Stream.of("kube-controller-manager", "kube-scheduler")
+                .filter(component -> cluster.masters().size() > 1 || elects(component, cluster))
+                .toList();
+    }
+
+    private static boolean elects(String component, Cluster cluster) {
+        return !flags(component, cluster).getOrDefault("leader-elect", "").matches("(?i)false|f|0");
+    }
+
+    static Map<String, String> flags(String component, Cluster cluster) {
+        return cluster.kubeadm()
+                .extraArgs(component.equals("kube-scheduler") ? Component.SCHEDULER : Component.CONTROLLER_MANAGER);
+    }
+
     @Override
     List<String> paths(Cluster cluster) {
         var paths = new ArrayList<>(List.of(Heartbeats.path(cluster), Pods.PATH));
-        ELECTED.forEach(component -> paths.add(Leadership.path(component, cluster)));
+        elected(cluster).forEach(component -> paths.add(Leadership.path(component, cluster)));
         return paths;
     }
 
@@ -45,12 +62,14 @@ final class Leaders extends ApiCheck {
     void find(Seen api, Fleet fleet, Findings findings) {
         var cluster = fleet.cluster();
         var now = Heartbeats.newest(api, cluster);
-        for (var component : ELECTED) {
+        for (var component : elected(cluster)) {
             var units = cluster.binaries().isPresent(); // binaries/units tells of processes that are missing
-            var logs = "read the logs of its " + (units ? "units" : "pods") + " on the masters";
+            var remedy = elects(component, cluster)
+                    ? "read the logs of its " + (units ? "units" : "pods") + " on the masters"
+                    : "remove its flag leader-elect from the definition, because several masters need an election";
             var leadership = Leadership.of(component, api, cluster);
             if (leadership.holder().isEmpty()) {
-                findings.error("", component + " has no leader", logs);
+                findings.error("", component + " has no leader", remedy);
                 continue;
             }
             var possible = hosts(leadership, fleet);
@@ -69,7 +88,7 @@ final class Leaders extends ApiCheck {
                 findings.error(
                         leader.map(Host::name).orElse(""),
                         component + "'s leader has not renewed its lease for " + age.toSeconds() + " s",
-                        logs);
+                        remedy);
             }
             var pods = Pods.of(api);
             var standby = cluster.masters().stream()

@@ -2,7 +2,6 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.Kubeadm.Component;
 import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.internal.step.AsksFurther;
 import io.kha.internal.step.Fleet;
@@ -35,7 +34,7 @@ final class LeadersPart extends ApiPart implements AsksFurther {
 
     @Override
     List<String> paths(Cluster cluster) {
-        return Leaders.ELECTED.stream()
+        return Leaders.elected(cluster).stream()
                 .map(component -> Leadership.path(component, cluster))
                 .toList();
     }
@@ -59,7 +58,7 @@ final class LeadersPart extends ApiPart implements AsksFurther {
     @Override
     public Map<Host, List<Read<?>>> furtherReads(Fleet fleet) {
         var reads = new LinkedHashMap<Host, List<Read<?>>>();
-        for (var component : Leaders.ELECTED) {
+        for (var component : Leaders.elected(fleet.cluster())) {
             var named = Leaders.hosts(Leadership.of(component, fleet.seen(Fleet.API), fleet.cluster()), fleet);
             if (named.size() > 1) {
                 fleet.answering(named)
@@ -72,11 +71,10 @@ final class LeadersPart extends ApiPart implements AsksFurther {
 
     /** With kubeadm the programs sign their own certificates, so there is none to check. The request stays on the host. */
     private static Read.Command metric(String component, Host master, Cluster cluster) {
-        boolean scheduler = component.equals("kube-scheduler");
-        var flags = cluster.kubeadm().extraArgs(scheduler ? Component.SCHEDULER : Component.CONTROLLER_MANAGER);
+        var flags = Leaders.flags(component, cluster);
         var bound = flags.getOrDefault("bind-address", cluster.binaries().isPresent() ? master.address() : "127.0.0.1");
         var address = List.of("0.0.0.0", "::", "{address}").contains(bound) ? master.address() : bound;
-        var port = flags.getOrDefault("secure-port", scheduler ? "10259" : "10257");
+        var port = flags.getOrDefault("secure-port", component.equals("kube-scheduler") ? "10259" : "10257");
         return Read.passing(
                 "bash",
                 "-c",
@@ -111,7 +109,7 @@ final class LeadersPart extends ApiPart implements AsksFurther {
         if (!seen.host().equals(Fleet.API)) {
             return; // the masters are read for their names and clocks only
         }
-        for (var component : Leaders.ELECTED) {
+        for (var component : Leaders.elected(fleet.cluster())) {
             var name = component.substring("kube-".length()); // as in Leader
             var leadership = Leadership.of(component, seen, fleet.cluster());
             var possible = masters(component, leadership, fleet).stream()

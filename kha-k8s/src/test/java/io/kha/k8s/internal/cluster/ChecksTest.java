@@ -3,9 +3,11 @@ package io.kha.k8s.internal.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.DualStack;
 import io.kha.Hosts;
+import io.kha.Kubeadm.Component;
 import io.kha.Wording;
 import io.kha.internal.nodes.HostPortRules;
 import io.kha.internal.objects.AddressUser;
@@ -23,6 +25,7 @@ import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -216,6 +219,20 @@ class ChecksTest {
                                 + " run `kubectl -n"
                                 + " kube-system logs kube-apiserver-m3`"),
                 found(new ControlPlanePods(), given));
+    }
+
+    @Test
+    void onlyASingleMasterDoesWithoutAnElection() {
+        var several = Examples.ha()
+                .with(c -> c.kubeadm(k -> k.extraArgs(Component.SCHEDULER, Map.of("leader-elect", "false"))));
+        assertEquals(
+                List.of(
+                        "ERROR control-plane/leaders: kube-scheduler has no leader: remove its flag leader-elect from the"
+                                + " definition, because several masters need an election"),
+                found(new Leaders(), healthy(several).absent(LEASES + "kube-scheduler")));
+        var single = several.with(c -> c.masters(several.masters().getFirst()));
+        assertEquals(List.of(), found(new Leaders(), healthy(single).absent(LEASES + "kube-scheduler")));
+        assertEquals(List.of(LEASES + "kube-controller-manager"), new LeadersPart().paths(single));
     }
 
     @Test
@@ -590,7 +607,11 @@ class ChecksTest {
     }
 
     private static Given healthy() {
-        var given = new Given(Examples.ha());
+        return healthy(Examples.ha());
+    }
+
+    private static Given healthy(Cluster cluster) {
+        var given = new Given(cluster);
         given.absent(DnsSpread.DEPLOYMENT)
                 .there("/apis/apps/v1/daemonsets", ApiDocs.list())
                 .there("/apis/certificates.k8s.io/v1/certificatesigningrequests", ApiDocs.list())
