@@ -227,13 +227,17 @@ upgrades() { # VERSION 'LATER VERSIONS' CLASS [NAME=VALUE..]
   hosts "${@:4}" UPGRADES="$2" "$1" "$3"
 }
 
-life() { # CLASS [FAMILY]
+newest_upgrade() { # CLASS [NAME=VALUE..]: to the newest release that can be had
   local later earlier
   need_lab
-  export KHA_LAB_FAMILY=${2:-debian} # first, so that the later release gets the packages of this family
   later=$(newest_release) || unproven "no release of Kubernetes can be had: $more_releases"
   earlier=$(release_before "$later") || unproven "an upgrade to Kubernetes $later needs a release of the minor version before it: $more_releases"
-  hosts MASTERS=1 WORKERS=2 UPGRADES="$later" "$earlier" "$1"
+  hosts "${@:2}" UPGRADES="$later" "$earlier" "$1"
+}
+
+life() { # CLASS [FAMILY]
+  export KHA_LAB_FAMILY=${2:-debian} # first, so that the later release gets the packages of this family
+  newest_upgrade "$1" MASTERS=1 WORKERS=2
 }
 
 quickstart() { # VERSION CLASS
