@@ -137,7 +137,7 @@ final class SshShell implements ShellHost {
                     what, () -> Bounded.call(background, "kha-" + host.name() + "-open", limit, work, this::breakOff));
         } catch (TimeoutException e) {
             throw new TransportException(
-                    Kind.TIMEOUT, host.name(), "sshd opened no channel within " + limit.toSeconds() + " s", e);
+                    Kind.TIMEOUT, host.name(), "sshd started no session within " + limit.toSeconds() + " s", e);
         }
     }
 
@@ -150,7 +150,7 @@ final class SshShell implements ShellHost {
             throw new TransportException(
                     Kind.REFUSED,
                     host.name(),
-                    "sshd opened no channel: " + e.getMessage() + " (see MaxSessions in sshd_config)",
+                    "sshd refused the " + what + ": " + e.getMessage() + " (see MaxSessions in sshd_config)",
                     e);
         } catch (ConnectionException e) {
             throw alive()

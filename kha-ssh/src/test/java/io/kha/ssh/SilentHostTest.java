@@ -64,7 +64,7 @@ class SilentHostTest extends WithSshd {
             long start = System.nanoTime();
             var e = assertThrows(TransportException.class, () -> shell.start("true", Duration.ofSeconds(2)));
             assertEquals(Kind.TIMEOUT, e.kind(), e::getMessage);
-            assertEquals("here: sshd opened no channel within 2 s", e.getMessage());
+            assertEquals("here: sshd started no session within 2 s", e.getMessage());
             assertTrue(System.nanoTime() - start >= 2e9 && System.nanoTime() - start < 30e9);
             e = assertThrows(TransportException.class, () -> shell.start("true"));
             assertEquals(Kind.UNREACHABLE, e.kind(), e::getMessage); // what it may still open is nobody's any more

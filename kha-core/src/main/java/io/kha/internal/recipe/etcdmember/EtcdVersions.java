@@ -86,12 +86,13 @@ public final class EtcdVersions {
         var old = first(OLD, answer);
         var next = first(NEW, answer);
         if (old.isEmpty() || next.isEmpty()) {
+            var binary = old.isEmpty() ? "the installed etcd" : program;
             return Optional.of(Reported.refused(
                     fleet,
                     seen.host().name(),
-                    "the member's etcd or " + program + " does not report its version",
+                    "cannot read the version of " + binary + ", so kha cannot check that the change is safe",
                     answer.err().strip(),
-                    Remedies.of("make sure that both binaries run on this host")));
+                    Remedies.of("run " + binary + " with --version on the host, and fix the error that it prints")));
         }
         return refusal(seen, fleet, old.get(), new Semver(next.get().group(1)));
     }

@@ -38,8 +38,8 @@ class EtcdVersionsTest {
             container 3.6.5  | new 3.5.36     | use etcd 3.6 or 3.7
             stopped 3.6.5    | new 3.5.36     | ''
             stopped 3.7.0    | new 3.5.36     | use etcd 3.7 or 3.8
-            running 3.5.36   | ''             | make sure that both binaries run on this host
-            ''               | new 3.5.36     | make sure that both binaries run on this host
+            running 3.5.36   | ''             | run /usr/local/bin/etcd.new with --version on the host, and fix the error that it prints
+            ''               | new 3.5.36     | run the installed etcd with --version on the host, and fix the error that it prints
             """)
     void decides(String old, String next, String remedy) {
         var fleet = mock(Fleet.class);
