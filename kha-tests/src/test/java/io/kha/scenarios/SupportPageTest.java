@@ -109,7 +109,7 @@ class SupportPageTest {
     private static Map<String, String> evidence() throws IOException {
         var kinds = new HashMap<String, String>();
         Pattern.compile(
-                        "(?m)^  \"\\$1\" (\\S+) \\d+ \".*?\".* (life|hosts|upgrades|quickstart|released|conformance|built_by|three_masters|real_cilium)\\b")
+                        "(?m)^  \"\\$1\" (\\S+) \\d+ \".*?\".* (life|newest_upgrade|hosts|upgrades|quickstart|released|conformance|built_by|three_masters|real_cilium)\\b")
                 .matcher(Files.readString(ROOT.resolve("kha-tests/proof/parts.sh")))
                 .results()
                 .forEach(part -> kinds.put(part.group(1), "real"));
