@@ -31,7 +31,8 @@ each_part() {
   "$1" drill 17 "the drill, whole and killed" shared external hosts newest DrilledClusterTest
   "$1" interrupted 22 "a controller that is killed; power cuts and pulled cables, also during an apply" hosts newest KilledControllerTest PowerCutTest InterruptedTest
   "$1" own-kernel 22 "a worker with its own kernel joins, loses power, is upgraded, reaches Services in each mode of kube-proxy, is reset, and joins with SELinux" with_command upgrades 1.33.4 1.34.3 OwnKernelTest MASTERS=1 VMS=worker-1
-  "$1" own-kernel-master 50 "the file of kha init on a master and a worker with cgroup v2, AppArmor and swap: built, rebooted and upgraded" with_command newest_upgrade OwnKernelMasterTest MASTERS=1 VMS=master-1,worker-1
+  "$1" own-kernel-master 25 "the file of kha init on a master and a worker with cgroup v2, AppArmor and swap: built and rebooted" with_command newest_upgrade OwnKernelMasterTest#isBuilt+hasNothingToDoAfterAReboot MASTERS=1 VMS=master-1,worker-1
+  "$1" own-kernel-upgrade 43 "these two are built and upgraded" with_command newest_upgrade OwnKernelMasterTest#isBuilt+isUpgraded MASTERS=1 VMS=master-1,worker-1
   "$1" power-cuts 20 "7 power cuts that lose writes, in a bring-up, a join, an upgrade, a rotation and a restore" upgrades 1.33.4 1.34.3 LostWritesTest MASTERS=1
   "$1" power-cuts-stacked 43 "14 with kubeadm's own etcd, packages and pulled images" upgrades 1.33.4 1.34.3 LostWritesTest MASTERS=1 ROUNDS=2 LAYOUT=stacked
   "$1" power-cuts-3 35 "7 with three masters" upgrades 1.33.4 1.34.3 LostWritesTest WORKERS=0
