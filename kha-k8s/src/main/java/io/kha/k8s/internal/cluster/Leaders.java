@@ -3,6 +3,8 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.Fleet;
 import io.kha.k8s.internal.json.Pods;
@@ -65,8 +67,12 @@ final class Leaders extends ApiCheck {
         for (var component : elected(cluster)) {
             var units = cluster.binaries().isPresent(); // binaries/units tells of processes that are missing
             var remedy = elects(component, cluster)
-                    ? "read the logs of its " + (units ? "units" : "pods") + " on the masters"
-                    : "remove its flag leader-elect from the definition, because several masters need an election";
+                    ? Remedies.of("read the logs of its " + (units ? "units" : "pods") + " on the masters")
+                    : KeyEdits.remove(
+                            "its flag leader-elect from the definition, because several masters need an election",
+                            "kubeadm.extraArgs."
+                                    + (component.equals("kube-scheduler") ? "scheduler" : "controllerManager")
+                                    + ".leader-elect");
             var leadership = Leadership.of(component, api, cluster);
             if (leadership.holder().isEmpty()) {
                 findings.error("", component + " has no leader", remedy);
