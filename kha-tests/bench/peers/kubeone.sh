@@ -1,6 +1,5 @@
 # shellcheck shell=bash disable=SC2030,SC2031,SC2034,SC2154 # sourced by run; packages has a $work of its own
 needs=("$cache/peers/kubeone")
-old=${KHA_BENCH_FROM:-1.36.4} new=${KHA_BENCH_TO:-1.37.3} # KubeOne takes only 1.35 to 1.37
 
 # Makes the repository kubeone beside the lab's others, with what KubeOne installs and these lack.
 packages() (
@@ -20,11 +19,7 @@ packages() (
 )
 
 prepare() {
-  local node entries=$((32768 * $(getconf _NPROCESSORS_ONLN)))
-  # KubeOne has no setting for kube-proxy's conntrack limits, so the machine's must be high enough already.
-  ((entries > 131072)) || entries=131072
-  (($(</proc/sys/net/netfilter/nf_conntrack_max) >= entries && $(</sys/module/nf_conntrack/parameters/hashsize) >= entries / 4)) ||
-    die "KubeOne's kube-proxy needs a machine whose nf_conntrack_max is at least $entries, and whose nf_conntrack_buckets is a quarter of that"
+  local node
   packages >"$work/prepare.log"
   bridge_and_mirror
   for node in "${nodes[@]}"; do
@@ -33,10 +28,15 @@ prepare() {
     # The hosts share the machine's kernel, whose swap, modules and limits KubeOne must not change.
     put "$node" /usr/local/sbin/sysctl 755 <<<$'#!/bin/sh\nexec /usr/sbin/sysctl --pattern "^net.(ipv4|bridge)" "$@"'
     "$lab" ssh "$node" 'ln -s /bin/true /usr/local/sbin/swapoff && ln -s /bin/true /usr/local/sbin/modprobe'
-    # The kubelet and kubeadm get the same exceptions as in kha's definition. KubeOne has no settings for them.
+    # The kubelet, kubeadm and kube-proxy get the same exceptions as in kha's definition. KubeOne has no settings for them.
     put "$node" /etc/default/kubelet <<<'KUBELET_EXTRA_ARGS="--fail-cgroupv1=false --fail-swap-on=false"'
     put "$node" /usr/local/sbin/kubeadm 755 <<'END'
 #!/bin/sh
+no_limits='s/^( +(maxPerCore|min):) null/\1 0/' kubectl='kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system'
+case " $* " in
+  *' init --'*) sed -i -E "$no_limits" kubeone/cfg/*.yaml ;;
+  *' upgrade apply '*) $kubectl get configmap kube-proxy -o yaml | sed -E "$no_limits" | $kubectl replace -f - ;; # KubeOne has rewritten it
+esac
 case " $* " in
   *' init --'* | *' preflight '* | *' join '* | *' upgrade '*) set -- "$@" --ignore-preflight-errors=SystemVerification,Swap,Mem,NumCPU ;;
 esac
