@@ -308,6 +308,9 @@ public record KubeadmRun(String verb, String mark) {
             makes.put(Roles.SUPER_ADMIN, Roles.WRITTEN);
         }
         var limit = KubeadmTimeouts.limit(cluster, 3); // for the kubelet, its certificate, and the control plane
+        if (mark.equals(Notes.WORKER)) {
+            return HostScript.of(id()).awaiting(Awaiting.KUBEADM).with(argv).detached(limit, makes);
+        }
         return equals(JOIN) && release.kubeletAsksOwnApiserver()
                 ? HostScript.of(id())
                         .awaiting(Awaiting.KUBEADM)

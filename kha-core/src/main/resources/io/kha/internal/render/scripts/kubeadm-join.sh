@@ -1,7 +1,17 @@
 # plan: run $1..
 # effect: none: the host is no node yet
-# Runs kubeadm's join of a master whose kubelet asks the apiserver that it starts itself. That kubelet doubles its pause after each
-# failure, up to half a minute, and so it is restarted once the apiserver is ready.
+# Runs kubeadm's join, and ends the backoff of the new kubelet, which doubles its pause after each failed request, up to half a minute.
+
+# A worker's requests fail until it has its certificate, for which it waits in a new cluster. If it then gets a pod before it has
+# listed the Services, it puts the pod off for 10 to 15 s. The restart only saves time: the wait for the node tells what does not start.
+if [ -z "${apiserver:-}" ]; then
+  slow=$((SECONDS + 3))
+  "$@" 2>&1
+  [ $SECONDS -lt $slow ] || systemctl restart kubelet || true
+  exit
+fi
+
+# A master's kubelet asks the apiserver that it starts itself, and so it is restarted once that is ready.
 follow() {
   local line
   while IFS= read -r line || [ -n "$line" ]; do
