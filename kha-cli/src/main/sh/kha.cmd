@@ -24,8 +24,14 @@ set "_kha_version=%_kha_version:"=%"
 for /f "delims=.-" %%v in ("%_kha_version%") do if %%v LSS 25 goto old_java
 
 :run
+rem These options save CPU time in short calls; the launcher for bash explains them. The JVM refuses a second garbage collector.
+set "_kha_options=-XX:Tier4InvocationThreshold=500000 -XX:Tier4MinInvocationThreshold=60000 -XX:Tier4CompileThreshold=1500000"
+set "_kha_options=%_kha_options% -XX:Tier4BackEdgeThreshold=4000000 -XX:CompileCommand=quiet"
+set "_kha_early=-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider"
+set "_kha_options=%_kha_options% %_kha_early%.GHASH::update,0.002 %_kha_early%.GHASH::processBlocks,0.002 %_kha_early%.CounterMode::crypt,0.002"
+if not defined KHA_JAVA_OPTS if not defined JDK_JAVA_OPTIONS if not defined JAVA_TOOL_OPTIONS if not defined _JAVA_OPTIONS set "_kha_options=%_kha_options% -XX:+UseSerialGC"
 rem By itself, the JVM writes its warnings among the command's results.
-"%_kha_java%" -Xlog:disable -XX:+DisplayVMOutputToStderr -XX:-UsePerfData %KHA_JAVA_OPTS% -jar "%_kha_jar%" %*
+"%_kha_java%" -Xlog:disable -XX:+DisplayVMOutputToStderr -XX:-UsePerfData %_kha_options% %KHA_JAVA_OPTS% -jar "%_kha_jar%" %*
 exit /b %errorlevel%
 
 :no_jar

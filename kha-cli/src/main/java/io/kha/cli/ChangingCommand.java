@@ -257,6 +257,8 @@ abstract class ChangingCommand extends ClusterCommand {
         if (goesOn && outcome instanceof Outcome.Applied applied) {
             earlierChanges += applied.changes();
             people().println(terminal().shown(text).stripTrailing() + "\n");
+        } else if (!json()) {
+            result(text, outcome);
         } else {
             var document = outcome.toMap();
             if (outcome instanceof Outcome.Stopped stopped) {
@@ -265,7 +267,7 @@ abstract class ChangingCommand extends ClusterCommand {
             document.put("changes", earlierChanges + outcome.changes());
             document.replace("changedHosts", List.copyOf(changedHosts));
             result(text, document);
-            if (json() && outcome instanceof Outcome.Failed) {
+            if (outcome instanceof Outcome.Failed) {
                 terminal().err().println(terminal().shown(text));
             }
         }

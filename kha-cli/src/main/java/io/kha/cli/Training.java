@@ -31,6 +31,7 @@ final class Training {
         var hosts = new TrainingHosts(fleet, cluster, Integer.parseInt(args[0]));
         kha(hosts, "plan");
         kha(hosts, "plan", "--json");
+        kha(hosts, "apply", "--yes");
         kha(hosts, "status");
         kha(hosts, "verify");
         Main.main(new String[] {"--version"});
