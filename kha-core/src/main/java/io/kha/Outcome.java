@@ -156,12 +156,10 @@ public sealed interface Outcome extends JsonDocument {
             implements Stopped {
         @Override
         public List<Diagnostic> diagnostics() {
-            return List.of(
-                    code.equals(ErrorCode.DEADLINE_EXCEEDED)
-                            ? Remedy.APPLY
-                                    .as("apply again")
-                                    .error(code, remaining.cluster().wording(), "", "the deadline has passed: " + this)
-                            : code.error("", toString(), ""));
+            var what = code.equals(ErrorCode.DEADLINE_EXCEEDED) ? "the deadline has passed: " + this : toString();
+            return List.of(Remedy.APPLY
+                    .as("apply again")
+                    .error(code, remaining.cluster().wording(), "", what));
         }
 
         @Override

@@ -13,6 +13,7 @@ import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.AccountIssuers;
 import io.kha.internal.render.TokenIssuer;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.net.URI;
@@ -36,7 +37,7 @@ final class AuthenticationCheck implements Check {
     public void check(Draft draft, Findings findings) {
         var kubeadm = draft.kubeadm();
         var flags = kubeadm.extraArgs(Component.APISERVER);
-        if (draft.binaries() == null && flags.getOrDefault(ANONYMOUS, "").matches("0|f|F|false|False|FALSE")) {
+        if (draft.binaries() == null && flags.getOrDefault(ANONYMOUS, "").matches(FlagValues.FALSE)) {
             findings.error(
                     "kubeadm.extraArgs.apiserver." + ANONYMOUS,
                     "without anonymous requests the apiserver's health probes fail, and nodes cannot join with a bootstrap token",

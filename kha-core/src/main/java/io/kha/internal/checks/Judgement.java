@@ -3,6 +3,7 @@ package io.kha.internal.checks;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Host;
+import io.kha.internal.util.FlagValues;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -46,8 +47,8 @@ public record Judgement(Kind kind, String why) {
     }
 
     private static final Judgement FINE = new Judgement(Kind.FINE, "");
-    private static final String ON = "=(true|t|1)";
-    private static final String OFF = "=(false|f|0)";
+    private static final String ON = "=" + FlagValues.TRUE;
+    private static final String OFF = "=" + FlagValues.FALSE;
     private static final Pattern LISTENS = Pattern.compile("(?i).*(bind-?address|listen|advertise).*|address");
     private static final Pattern BETWEEN = Pattern.compile("[/,\\[\\]]|(?<=\\.\\d{1,3}):");
 

@@ -8,6 +8,11 @@ import java.util.stream.Stream;
 
 /** Keeps the values of a repeated flag in one string, so that flags are maps everywhere and compare as strings. */
 public final class FlagValues {
+    /** Regular expressions for the values that Go's {@code strconv.ParseBool} reads as true and as false. */
+    public static final String TRUE = "(1|t|T|true|True|TRUE)";
+
+    public static final String FALSE = "(0|f|F|false|False|FALSE)";
+
     /** ASCII's unit separator. No value may have a control character, and this one ends no line of a state file. */
     private static final String SEPARATOR = "\u001f";
 

@@ -7,6 +7,7 @@ import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Finding.Kind;
 import io.kha.internal.step.Fleet;
+import io.kha.internal.util.FlagValues;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -40,7 +41,7 @@ final class Leaders extends ApiCheck {
     }
 
     private static boolean elects(String component, Cluster cluster) {
-        return !flags(component, cluster).getOrDefault("leader-elect", "").matches("(?i)false|f|0");
+        return !flags(component, cluster).getOrDefault("leader-elect", "").matches(FlagValues.FALSE);
     }
 
     static Map<String, String> flags(String component, Cluster cluster) {
