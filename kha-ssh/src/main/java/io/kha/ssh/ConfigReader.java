@@ -1,6 +1,7 @@
 package io.kha.ssh;
 
 import io.kha.internal.util.Home;
+import io.kha.internal.util.IoErrors;
 import io.kha.internal.util.Shown;
 import java.io.File;
 import java.io.IOException;
@@ -160,7 +161,7 @@ final class ConfigReader {
                 }
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException("the directory " + folder + " cannot be read: " + e, e);
+            throw new IllegalArgumentException("the directory " + folder + " cannot be read: " + IoErrors.reason(e), e);
         }
         found.removeIf(
                 path -> !name.startsWith(".") && path.getFileName().toString().startsWith("."));

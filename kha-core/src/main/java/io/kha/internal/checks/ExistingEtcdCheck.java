@@ -130,7 +130,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
             findings.error(
                     "etcd",
                     "kha does not manage an existing etcd (set in `etcd.existing`), so the other etcd settings have no effect",
-                    Remedies.manual("remove them, or " + own));
+                    Remedies.manual("remove the other etcd settings, or " + own));
         }
         if (draft.binaries() != null) {
             findings.error(

@@ -5,6 +5,7 @@ import io.kha.internal.releases.Architecture;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.IoErrors;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
@@ -124,7 +125,7 @@ final class ImageCheck implements Check {
                 }
             }
         } catch (IOException e) {
-            findings.error(where, "cannot list " + folder + ": " + e, "let this user read it");
+            findings.error(where, "cannot list " + folder + ": " + IoErrors.reason(e), "let this user read it");
         }
     }
 

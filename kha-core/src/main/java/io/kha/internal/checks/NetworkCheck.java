@@ -44,8 +44,11 @@ final class NetworkCheck implements Check {
             if (!cni.equals(Cni.existing()) || draft.dualStack() != null || draft.binaries() != null) {
                 findings.error(
                         "network",
-                        "the network `existing` takes no settings, and works only in a kubeadm cluster with one IP family",
-                        "use the network none, with its pod CIDR");
+                        "the network `existing` cannot be combined with "
+                                + (draft.binaries() != null
+                                        ? "`binaries`"
+                                        : draft.dualStack() != null ? "a dual stack" : "network settings"),
+                        "to keep your own CNI plugin, choose the network `none` instead, and give it the cluster's pod CIDR");
             }
         } else {
             var key = switch (cni.kind()) {

@@ -90,7 +90,7 @@ final class SshCheck implements Check {
             findings.error(
                     where + ".jump",
                     "this is not a jump host",
-                    "write [USER@]HOST[:PORT] with an IPv6 address in brackets, several with only commas between them, or none");
+                    "write [USER@]HOST[:PORT], such as ops@gate:22, or the word none. Separate several hosts with commas and no spaces, and put an IPv6 address in brackets");
         }
         if (login.address().isPresent() && !ofHost) {
             findings.error(

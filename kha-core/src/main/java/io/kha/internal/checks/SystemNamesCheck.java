@@ -136,7 +136,10 @@ final class SystemNamesCheck implements Check {
                         Remedies.either(
                                 KeyEdits.remove("the service"), "name it in a pool of the workers that need it"));
             } else if (draft.system().isFirewallOff() && name.matches("(firewalld|ufw)(\\.service)?")) {
-                findings.error(place, "firewallOff switches " + name + " off", "remove one of the two");
+                findings.error(
+                        place,
+                        name + " is listed as a service to start, but system.firewallOff turns it off",
+                        "remove either the service or firewallOff");
             }
         });
         each(where + ".modules", system.modules(), (place, name) -> {

@@ -4,8 +4,6 @@ import io.kha.internal.shell.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -66,14 +64,5 @@ public final class Disk {
         for (var path : tree(top)) {
             Files.delete(path);
         }
-    }
-
-    /** The JDK names only the file in some messages. */
-    static String reason(IOException e) {
-        return e instanceof AccessDeniedException
-                ? "no permission for " + e.getMessage()
-                : e instanceof FileAlreadyExistsException
-                        ? e.getMessage() + " is not a directory"
-                        : "" + e.getMessage();
     }
 }

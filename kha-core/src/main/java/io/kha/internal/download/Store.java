@@ -3,6 +3,7 @@ package io.kha.internal.download;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.IoErrors;
 import io.kha.internal.util.TextDigest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,7 +85,7 @@ final class Store {
     KhaException unusable(String what, IOException e) throws InterruptedException {
         Stop.check(watcher); // an interrupt closes files
         return ErrorCode.LOCAL_IO.exception(
-                "cannot store " + what + " in the cache " + top + " (" + Disk.reason(e) + ")",
+                "cannot store " + what + " in the cache " + top + " (" + IoErrors.reason(e) + ")",
                 "make sure that the directory has room and can be written, or "
                         + Remedy.OTHER_CACHE.in(watcher.wording()),
                 e);

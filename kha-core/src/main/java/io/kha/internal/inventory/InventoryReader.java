@@ -11,6 +11,7 @@ import io.kha.internal.releases.Architecture;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Inventory.Binaries;
 import io.kha.internal.userfiles.ProgramFolder;
+import io.kha.internal.util.IoErrors;
 import io.kha.internal.util.LocalPaths;
 import io.kha.transport.Content;
 import java.io.IOException;
@@ -163,7 +164,9 @@ public final class InventoryReader implements AutoCloseable {
 
     static KhaException unreadable(Exception e) {
         return ErrorCode.LOCAL_IO.exception(
-                "cannot read a file that the hosts need: " + e, "check that it exists and is readable", e);
+                "cannot read a file that the hosts need: " + IoErrors.reason(e),
+                "check that it exists and is readable",
+                e);
     }
 
     private void folder(Map<String, Content.Local> programs, Path top, Cluster cluster) throws IOException {

@@ -53,7 +53,7 @@ final class PackedCharts implements AutoCloseable {
                 if (bytes.size() + Files.size(file.getValue()) > LIMIT) {
                     throw ErrorCode.INVALID_FILE.exception(
                             "the chart's directory " + folder + " has more than " + (LIMIT >> 20) + " MiB",
-                            "make an archive with `helm package`, and give that");
+                            "make an archive with `helm package`, and name that archive as the add-on's chart");
                 }
                 var content = LineEndings.toLf(Files.readAllBytes(file.getValue()));
                 entry.setSize(content.length);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kha.ErrorCode;
 import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.ReleaseFile;
+import io.kha.internal.util.IoErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -62,7 +63,7 @@ public record StandInReleases(Path folder) implements ReleaseSource {
             }
         } catch (IOException e) {
             throw ErrorCode.LOCAL_IO.exception(
-                    "cannot write binaries for the simulated hosts to " + folder + ": " + e, e);
+                    "cannot write binaries for the simulated hosts to " + folder + ": " + IoErrors.reason(e), e);
         }
         return new Got(place, "");
     }

@@ -14,6 +14,7 @@ import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.progress.DownloadEvents;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.util.IoErrors;
 import io.kha.internal.util.NewFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +53,7 @@ public final class BundleRun {
                 throw new InterruptedException();
             }
             throw ErrorCode.LOCAL_IO.exception(
-                    "cannot try the downloads (" + e + ")",
+                    "cannot try the downloads (" + IoErrors.reason(e) + ")",
                     "make sure that the temporary directory has room and can be written",
                     e);
         }
@@ -84,7 +85,7 @@ public final class BundleRun {
                 throw new InterruptedException();
             }
             throw ErrorCode.LOCAL_IO.exception(
-                    "no bundle was written to " + file + " (" + e + ")",
+                    "no bundle was written to " + file + " (" + IoErrors.reason(e) + ")",
                     "make sure that its directory and the temporary one have room and can be written",
                     e);
         }

@@ -29,6 +29,7 @@ import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Scope;
+import io.kha.internal.util.IoErrors;
 import io.kha.internal.util.Lists;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -243,7 +244,7 @@ public record Credentials(Engine engine, Cluster cluster) {
             try {
                 Files.writeString(file, request);
             } catch (IOException e) {
-                throw ErrorCode.LOCAL_IO.exception(file + " cannot be written: " + e, e);
+                throw ErrorCode.LOCAL_IO.exception(file + " cannot be written: " + IoErrors.reason(e), e);
             }
         });
         return List.copyOf(open.keySet());

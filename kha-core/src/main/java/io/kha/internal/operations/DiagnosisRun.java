@@ -17,6 +17,7 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.StatusPart;
 import io.kha.internal.userfiles.ManifestSecrets;
+import io.kha.internal.util.IoErrors;
 import io.kha.internal.util.NewFile;
 import io.kha.step.Check;
 import java.io.IOException;
@@ -58,7 +59,10 @@ public record DiagnosisRun(
         try {
             return NewFile.write(given, "diagnosis", part -> write(part, given.toAbsolutePath()));
         } catch (IOException e) {
-            throw ErrorCode.LOCAL_IO.exception("no diagnosis was written to " + given.toAbsolutePath() + ": " + e, e);
+            throw ErrorCode.LOCAL_IO.exception(
+                    "no diagnosis was written to " + given.toAbsolutePath() + " (" + IoErrors.reason(e) + ")",
+                    "give a path in a directory that you can write to and that has free space",
+                    e);
         }
     }
 

@@ -19,6 +19,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Sha256;
 import io.kha.internal.step.Fleet;
 import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.IoErrors;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.transport.Content;
@@ -155,7 +156,8 @@ public final class Restores implements AutoCloseable {
                 old.close();
             }
         } catch (IOException e) {
-            throw ErrorCode.LOCAL_IO.exception("a temporary copy of a snapshot cannot be removed: " + e, e);
+            throw ErrorCode.LOCAL_IO.exception(
+                    "a temporary copy of a snapshot cannot be removed: " + IoErrors.reason(e), e);
         }
     }
 }

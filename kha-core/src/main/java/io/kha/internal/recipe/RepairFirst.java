@@ -141,10 +141,11 @@ record RepairFirst(Draft plan, Fleet fleet) {
                         .anyMatch(
                                 step -> !HostScript.subjects("drain", plan.ops().apply(step))
                                         .isEmpty()))
-                .map(host -> Diagnostic.error(
-                        host.name(),
-                        "the afterReturn gates have not passed for this node, and the plan would drain another node without waiting for them",
-                        "finish the postponed work first, with all hosts in service"));
+                .map(
+                        host -> Diagnostic.error(
+                                host.name(),
+                                "the afterReturn gates have not passed for this node, and the plan would drain another node without waiting for them",
+                                "first bring back the hosts that are absent or out for repair, so that an apply can finish this node's maintenance and run its gates"));
     }
 
     /** A host joins after the control plane has its version and encryption keys, so these go ahead of drains for policies and runtimes. */

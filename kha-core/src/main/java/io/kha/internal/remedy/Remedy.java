@@ -185,8 +185,8 @@ public enum Remedy {
     NETWORK_CALICO("Cni.calico(..)", "network: {calico: ..., podSubnet: ...}"),
     NGINX_CONTAINER(".nginx(n -> n.container())", "nginx: {mode: container}"),
     NODE_PROXY("Endpoint.nodeProxy()", "endpoint: nodeProxy"),
-    NOT_EXISTING("use Etcd.external()", "remove existing"),
-    NOT_STACKED("use Etcd.external()", "remove stacked"),
+    NOT_EXISTING("use Etcd.external()", "remove the key `etcd.existing`"),
+    NOT_STACKED("use Etcd.external()", "remove the key `etcd.stacked`"),
     OTHER_PROGRAMS(
             "Programs.folder(..), archive(..), present() or apt(a -> a.uri(..))",
             "programs: present, or set folder, archive or apt.uri under programs"),

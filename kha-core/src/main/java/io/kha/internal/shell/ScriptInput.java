@@ -1,6 +1,7 @@
 package io.kha.internal.shell;
 
 import io.kha.internal.handover.Share;
+import io.kha.internal.util.IoErrors;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.io.IOException;
@@ -122,7 +123,7 @@ final class ScriptInput {
         try {
             return Files.newInputStream(local.path());
         } catch (IOException e) {
-            throw new ChangedException(local, "it cannot be read: " + e);
+            throw new ChangedException(local, "it cannot be read: " + IoErrors.reason(e));
         }
     }
 
@@ -130,7 +131,7 @@ final class ScriptInput {
         try {
             return in.readNBytes(most);
         } catch (IOException e) {
-            throw new ChangedException(local, "it cannot be read: " + e);
+            throw new ChangedException(local, "it cannot be read: " + IoErrors.reason(e));
         }
     }
 

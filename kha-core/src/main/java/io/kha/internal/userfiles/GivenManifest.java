@@ -3,6 +3,7 @@ package io.kha.internal.userfiles;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.IoErrors;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.LocalPaths;
 import io.kha.internal.util.Logins;
@@ -115,7 +116,8 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                 text.append("---\n").append(one.text()).append(one.text().endsWith("\n") ? "" : "\n");
             }
         } catch (IOException e) {
-            return new GivenManifest(source, "", "the directory cannot be read: " + path + " (" + e + ")");
+            return new GivenManifest(
+                    source, "", "the directory cannot be read: " + path + " (" + IoErrors.reason(e) + ")");
         }
         return text.isEmpty()
                 ? new GivenManifest(source, "", "the directory has no file that ends in .yaml, .yml or .json: " + path)

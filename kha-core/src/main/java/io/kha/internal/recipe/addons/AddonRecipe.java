@@ -206,8 +206,9 @@ public final class AddonRecipe {
         public Decision decide(Seen seen, Fleet fleet) {
             return Decision.refused(
                     "addons",
-                    "this kha has no client for the Kubernetes API that can install the " + title(),
-                    "add the module kha-k8s, or drop the add-on");
+                    "the " + title()
+                            + " cannot be installed, because kha's client for the Kubernetes API is not on the class path",
+                    "add the module kha-k8s to your application's dependencies, or drop the add-on from the definition");
         }
     }
 }

@@ -80,8 +80,11 @@ final class KubeletConversion {
             return Reported.refused(
                     fleet,
                     seen.host().name(),
-                    "the definition asks for packages, but the node's kubelet is in " + ForeignKubelet.FOLDER,
-                    Remedies.of("let kha send the binaries: ", Remedy.PROGRAMS_FOLDER));
+                    "the definition asks for packages, but no package can replace the kubelet that another installer has put into "
+                            + ForeignKubelet.FOLDER,
+                    Remedies.of(
+                            "put Kubernetes' binaries into a local directory, and let kha send them: ",
+                            Remedy.PROGRAMS_FOLDER));
         }
         if (!replaced && (!hasOtherSettings(now, fleet) || new ForeignKubelet(now).followsKubeadm())) {
             return Decision.of("kubeadm's files lack the flags or fields of the installer's kubelet", ops);

@@ -165,7 +165,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     WHERE,
                     note.get().state(fleet) + ", but you named " + RotationNote.spelled(keys, fleet),
                     Remedies.of(
-                            "all keys of a rotation go through its stages together: ",
+                            "finish the open rotation before you rotate other keys: ",
                             note.get().remedy(fleet.cluster())));
         }
         if (note.isPresent() && note.get().stage() == stage) {

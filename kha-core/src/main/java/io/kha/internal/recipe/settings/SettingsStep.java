@@ -155,12 +155,12 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                     "kubernetes",
                     lost
                             ? "an upgrade cannot begin while " + seen.host().name() + " lacks " + NodeFiles.KUBELET_PATH
-                            : "the definition changes the Kubernetes version together with " + reason,
+                            : "one apply cannot combine a new Kubernetes version with " + reason,
                     Remedies.of("apply the " + (lost ? "repair" : "settings") + " and the version one after the other")
                             .and(VersionSkew.running(now)
-                                    .map(running -> Remedies.of(", first with ", Remedy.SET_VERSION.of(running)))
+                                    .map(running -> Remedies.of(": first apply with ", Remedy.SET_VERSION.of(running)))
                                     .orElse(Remedies.NONE))
-                            .orAfter(", ", lost ? "" : "or first with the former settings"));
+                            .orAfter(", ", lost ? "" : "or undo the settings and upgrade first"));
         }
         // A kubelet's flags are in none of the ConfigMaps that the masters share.
         if (!ControlPlane.allAnswer(fleet) && !due.equals(List.of(SettingGroup.KUBELET_FLAGS))) {

@@ -118,7 +118,11 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
         }
         return Records.ifKnown(() -> changes.apply(now).shrinking())
                 .filter(objects -> !objects.isEmpty())
-                .map(objects -> Diagnostic.warning(where, words(objects), "check that the manifests are complete"));
+                .map(
+                        objects -> Diagnostic.warning(
+                                where,
+                                words(objects),
+                                "the manifests no longer have these fields, so the apply deletes them. If you did not mean that, check that the manifests are complete"));
     }
 
     /** The objects that lose more than metadata, each with those fields. A Secret's keys are a loss, and are not shown. */
